@@ -52,10 +52,11 @@ public final class Archive implements AutoCloseable {
     }
 
     /** Whether other voters have claimed the archive under this cluster's id. */
-    boolean isForeignTo(VoterDisks disks) {
+    boolean isForeignTo(VoterDisks disks, ArchiveSettings.Kind kind) {
         return database.read(() -> database.progress().disks(cluster))
                 .map(VoterDisks::parse)
-                .filter(disks::contradicts)
+                .filter(first -> disks.contradicts(first)
+                        || (kind == ArchiveSettings.Kind.SHARED && disks.areStrangersTo(first)))
                 .isPresent();
     }
 

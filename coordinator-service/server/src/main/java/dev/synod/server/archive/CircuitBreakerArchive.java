@@ -108,7 +108,7 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
             if (duty == ArchiveStatus.Duty.OURS) {
                 open.claim(disks);
             }
-            isOwn = !open.isForeignTo(disks);
+            isOwn = !open.isForeignTo(disks, settings.kind());
             if (!isOwn) {
                 throw new UnfitDatabaseException(
                         "it belongs to another cluster with the id '" + settings.cluster()

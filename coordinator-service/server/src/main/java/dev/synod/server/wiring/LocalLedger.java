@@ -74,7 +74,11 @@ public final class LocalLedger implements ArchiveSource {
         var disks = new TreeMap<Integer, String>();
         var voters = node.status().membership().configuration().voters();
         voters.disks().forEach((voter, disk) -> disks.put(voter.number(), disk.toString()));
-        return disks.isEmpty() ? Optional.empty() : Optional.of(new VoterDisks(disks));
+        return ask(state -> state.topics().archived()
+                        .filter(through -> through.number() >= state.firstPositions().first())
+                        .isPresent())
+                .filter(_ -> !disks.isEmpty())
+                .map(hasArchived -> new VoterDisks(disks, hasArchived));
     }
 
     @Override

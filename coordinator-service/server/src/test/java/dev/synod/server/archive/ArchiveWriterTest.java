@@ -23,6 +23,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Does the archive writer follow the ledger after a change of president? */
 class ArchiveWriterTest {
@@ -293,14 +295,15 @@ class ArchiveWriterTest {
         assertThat(found).contains(Story.event(7));
     }
 
-    @Test
-    void aClusterThatWasInstalledAgainNeitherReadsNorContinuesTheOldArchive() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"1=d 2=e 3=f", "4=d 5=e 6=f"})
+    void aClusterThatWasInstalledAgainNeitherReadsNorContinuesTheOldArchive(String disks) throws Exception {
         var settings = shared();
         var old = new ScriptedSource();
         old.applied = 10;
         awaitThrough(started(settings, old), 10);
         var next = new ScriptedSource();
-        next.disks = VoterDisks.parse("1=d 2=e 3=f");
+        next.disks = VoterDisks.parse(disks);
         next.applied = 20;
         var archive = new CircuitBreakerArchive(settings, Story::json);
 

@@ -58,6 +58,6 @@ final class ScriptedSource implements ArchiveSource {
 
     @Override
     public Optional<VoterDisks> disks() {
-        return Optional.of(disks);
+        return Optional.of(new VoterDisks(disks.byNode(), told.filter(at -> at.number() > 0).isPresent()));
     }
 }
