@@ -466,6 +466,11 @@ public final class CoordinationState {
         return runs.page(new Pages.Range(prefix, after, limit));
     }
 
+    /** Lists the jobs that have a run in progress, by name. */
+    public List<JobName> runningJobs() {
+        return runs.running();
+    }
+
     /** Returns a job with its newest {@code limit} runs before a firing. */
     public JobHistory history(JobName job, Optional<Instant> before, int limit) {
         return runs.history(job, before, limit);

@@ -518,6 +518,10 @@ final class RunTable {
         }
     }
 
+    List<JobName> running() {
+        return claimed.values().stream().flatMap(Set::stream).map(RunKey::job).distinct().sorted().toList();
+    }
+
     /** Returns how many runs a session has claimed and not finished. */
     int claims(SessionId session) {
         return claimed.getOrDefault(session, Set.of()).size();

@@ -84,6 +84,13 @@ class SharedLogIT {
 
             var first = directory.resolve("first");
             var second = directory.resolve("second");
+            var session = server.post("/v1/sessions", "{\"process\":\"shop\",\"ttl\":\"10m\"}").text("id");
+            var claim = "{\"session\":\"" + session + "\",\"runner\":\"r\"}";
+            server.put("/v1/jobs/close/runs/2026-01-01T00:00:00Z", claim);
+            assertThat(said(1, "snapshot", "--database", url, "--seal", first.toString()))
+                    .contains("not sealed", "close is running");
+            assertThat(server.delete("/v1/sessions/" + session).status()).isEqualTo(204);
+
             assertThat(said(0, "snapshot", "--database", url, "--seal", first.toString())).contains("is sealed");
             said(0, "snapshot", "--database", url, second.toString());
 
