@@ -134,6 +134,9 @@ public interface SynodClient {
     /** Empty if no instance has declared or run the job, and it is not paused. */
     Optional<Job> job(String job);
 
+    /** The first thousand jobs whose names begin with a prefix. */
+    List<Job> jobs(String prefix);
+
     /** Publishes all events or none. The key belongs to their session. */
     List<Event> publish(String topic, List<PublishRequest> events, String idempotencyKey);
 

@@ -323,6 +323,11 @@ class ScriptedClient implements SynodClient {
     }
 
     @Override
+    public List<Job> jobs(String prefix) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
     public Optional<Job> job(String job) {
         throw new UnsupportedOperationException();
     }

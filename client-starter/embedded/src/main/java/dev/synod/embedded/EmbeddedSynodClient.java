@@ -62,6 +62,7 @@ import dev.synod.service.JobService;
 import dev.synod.service.LockService;
 import dev.synod.service.NameService;
 import dev.synod.service.NodeClient;
+import dev.synod.service.PageRequest;
 import dev.synod.service.PartitionService;
 import dev.synod.service.PublishedEvents;
 import dev.synod.service.RequestContext;
@@ -416,6 +417,13 @@ public final class EmbeddedSynodClient implements SynodClient {
     @Override
     public Optional<Job> job(String job) {
         return succeedsUnless(ProblemType.NOT_FOUND, context -> jobs.job(job, context));
+    }
+
+    @Override
+    public List<Job> jobs(String prefix) {
+        var page = new PageRequest(
+                Optional.of(prefix), Optional.of("1000"), Optional.empty(), Optional.empty(), Optional.empty());
+        return read(context -> jobs.jobs(page, context)).jobs();
     }
 
     @Override

@@ -22,6 +22,7 @@ import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.adapter.SynodAdapterAutoConfiguration;
 import dev.synod.spring.adapter.SynodLeaderInitiator;
 import dev.synod.spring.aop.CurrentLease;
+import dev.synod.spring.aop.MisusedAnnotationException;
 import dev.synod.spring.boot.ClientExecutors;
 import dev.synod.spring.boot.InvalidSettingException;
 import dev.synod.spring.boot.SynodAutoConfiguration;
@@ -39,8 +40,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -204,6 +208,65 @@ class TwoApplicationsTest {
         return new Instance(context, client);
     }
 
+    @SpringBootConfiguration
+    static class Billing {}
+
+    @SpringBootConfiguration
+    static class Shipping {}
+
+    @Test
+    void applicationsWithoutANameAreToldApartByTheirMainClasses() {
+        var billing = "spring.main.sources=" + Billing.class.getName();
+        start(Job.class, "", billing);
+        start(Job.class, "", billing);
+
+        assertThatThrownBy(() -> start(Job.class, "", "spring.main.sources=" + Shipping.class.getName()))
+                .rootCause()
+                .hasMessageContaining("cleanup: the application " + Billing.class.getName() + " uses it");
+    }
+
+    @AutoConfigurationPackage
+    static class Unnamed {
+
+        @Scheduled(cron = "0 0 * * * *", zone = "UTC")
+        @OncePerCluster
+        public void settle() {}
+    }
+
+    /** A release that has jobs under the default names of classes and methods that this one lacks. */
+    static class Earlier {
+
+        @Scheduled(cron = "${cron:0 0 * * * *}", zone = "UTC")
+        @OncePerCluster("${job}")
+        public void run() {}
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dev.synod.test.TwoApplicationsTest.Unnamed.close", "dev.synod.test.old.Settler.settle"})
+    void aRenamedJobStopsTheStartWhileInstancesRunItUnderItsFormerName(String former) {
+        var earlier = start(Earlier.class, "billing", "job=" + former);
+
+        assertThatThrownBy(() -> start(Unnamed.class, "billing"))
+                .rootCause()
+                .isInstanceOf(MisusedAnnotationException.class)
+                .hasMessageContaining("@OncePerCluster(\"" + former + "\")");
+
+        earlier.context().close();
+        assertThat(start(Unnamed.class, "billing").context().isRunning()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "dev.synod.test.old.Settler.settle, 0 30 * * * *",
+        "dev.synod.test.old.Mailer.send, 0 0 * * * *",
+        "com.example.Settler.settle, 0 0 * * * *"
+    })
+    void anotherJobIsNotTakenForItsFormerName(String other, String cron) {
+        start(Earlier.class, "billing", "job=" + other, "cron=" + cron);
+
+        assertThat(start(Unnamed.class, "billing").context().isRunning()).isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(classes = {Job.class, Leader.class, Role.class, Listener.class, Poller.class})
     void theSecondStopsAtItsStartAndNamesTheFirst(Class<?> beans) {
@@ -321,7 +384,7 @@ class TwoApplicationsTest {
     }
 
     @Test
-    void anApplicationWithoutANameIsNotCompared() {
+    void anApplicationWithoutANameOrAMainClassIsNotCompared() {
         var billing = start(Leader.class, "billing");
         var nameless = start(Leader.class, "");
 

@@ -12,6 +12,7 @@ import dev.synod.api.HoldRequest;
 import dev.synod.api.HungCallsRequest;
 import dev.synod.api.Job;
 import dev.synod.api.JobNews;
+import dev.synod.api.JobPage;
 import dev.synod.api.KeyFirings;
 import dev.synod.api.KeyFiringsRequest;
 import dev.synod.api.MultiHold;
@@ -283,6 +284,11 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     @Override
     public Optional<Job> job(String job) {
         return unless(ProblemType.NOT_FOUND, Job.class, () -> get("/v1/jobs/{job}", job));
+    }
+
+    @Override
+    public List<Job> jobs(String prefix) {
+        return json.read(get("/v1/jobs?prefix={prefix}&limit=1000", prefix), JobPage.class).jobs();
     }
 
     @Override

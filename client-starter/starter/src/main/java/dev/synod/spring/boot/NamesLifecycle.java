@@ -6,6 +6,7 @@ import dev.synod.client.StartPolicy;
 import dev.synod.client.SynodException;
 import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.aop.NameTemplate;
+import dev.synod.spring.job.RenamedJobs;
 import dev.synod.spring.leader.ElectionParticipation;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
@@ -19,13 +20,20 @@ final class NamesLifecycle extends PhasedLifecycle {
     private final SessionNames names;
     private final SynodAdvisors advice;
     private final ObjectProvider<ElectionUser> others;
+    private final RenamedJobs renamed;
     private final StartPolicy start;
 
-    NamesLifecycle(SessionNames names, SynodAdvisors advice, ObjectProvider<ElectionUser> others, StartPolicy start) {
+    NamesLifecycle(
+            SessionNames names,
+            SynodAdvisors advice,
+            ObjectProvider<ElectionUser> others,
+            RenamedJobs renamed,
+            StartPolicy start) {
         super(SessionLifecycle.PHASE + 1);
         this.names = names;
         this.advice = advice;
         this.others = others;
+        this.renamed = renamed;
         this.start = start;
     }
 
@@ -44,6 +52,7 @@ final class NamesLifecycle extends PhasedLifecycle {
         names.leaveToElections(advice.leaderJobNames());
         if (start != StartPolicy.LAZY) {
             check();
+            renamed.refuse(advice.jobs());
         }
         names.keep();
     }

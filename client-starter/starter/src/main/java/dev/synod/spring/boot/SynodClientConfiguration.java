@@ -5,6 +5,7 @@ import dev.synod.client.Elections;
 import dev.synod.client.Events;
 import dev.synod.client.Locks;
 import dev.synod.client.MachineTimers;
+import dev.synod.client.Naming;
 import dev.synod.client.Partitions;
 import dev.synod.client.Runs;
 import dev.synod.client.SessionElections;
@@ -27,19 +28,24 @@ import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.aop.KeyNames;
 import dev.synod.spring.boot.SynodProperties.Mode;
+import dev.synod.spring.job.RenamedJobs;
 import dev.synod.spring.json.ApplicationJson;
 import dev.synod.spring.transaction.LockUse;
 import dev.synod.spring.transaction.TransactionalLocks;
 import java.net.URI;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.ssl.SslBundles;
@@ -51,6 +57,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.util.RawValue;
 
@@ -195,8 +202,19 @@ class SynodClientConfiguration {
     @Bean
     @ConditionalOnMissingBean
     @ConditionalOnBean(SessionKeeper.class)
-    SessionNames synodNames(SynodClient client, SessionKeeper keeper, SynodProperties settings, Environment sources) {
-        return new SessionNames(client, keeper, settings.naming(sources));
+    SessionNames synodNames(
+            SynodClient client, SessionKeeper keeper, SynodProperties settings, ApplicationContext context) {
+        var named = settings.naming(context.getEnvironment());
+        var application = named.application().or(() -> mainClass(context));
+        return new SessionNames(client, keeper, new Naming(application, named.namespace(), named.shared()));
+    }
+
+    /** The class with {@code @SpringBootApplication}. It stands for an application that has no name. */
+    private static Optional<String> mainClass(ApplicationContext context) {
+        return Stream.of(context.getBeanNamesForAnnotation(SpringBootConfiguration.class))
+                .flatMap(bean -> Stream.ofNullable(context.getType(bean)))
+                .map(type -> ClassUtils.getUserClass(type).getName())
+                .findFirst();
     }
 
     /** These beans enter their elections when they start, which is usually after the names are compared. */
@@ -210,8 +228,14 @@ class SynodClientConfiguration {
     @Bean
     @ConditionalOnBean(SessionNames.class)
     NamesLifecycle synodNamesLifecycle(
-            SessionNames names, SynodAdvisors advice, ObjectProvider<ElectionUser> others, SynodProperties settings) {
-        return new NamesLifecycle(names, advice, others, settings.start());
+            SessionNames names,
+            SynodAdvisors advice,
+            ObjectProvider<ElectionUser> others,
+            SynodProperties settings,
+            BeanFactory beans) {
+        var packages = AutoConfigurationPackages.has(beans) ? AutoConfigurationPackages.get(beans) : List.<String>of();
+        var renamed = new RenamedJobs(beans.getBean(SynodClient.class), names.naming(), packages);
+        return new NamesLifecycle(names, advice, others, renamed, settings.start());
     }
 
     @Bean
