@@ -1,7 +1,7 @@
 ----------------------------- MODULE FiringRows -----------------------------
 (***************************************************************************)
-(* A firing commits once: the runs of Runs, whose work is one fenced       *)
-(* transaction in the application's database.                              *)
+(* A firing commits once: the runs of Runs, whose work is one transaction  *)
+(* in the application's database. RowsSpec is that of a fenced job.        *)
 (*                                                                         *)
 (* A runner may halt between its commit and its report, and then the run   *)
 (* is abandoned although its work is done. So the transaction also writes  *)
@@ -14,8 +14,15 @@
 (* Each firing has its own row: an abandoned firing may be repeated after  *)
 (* a newer one has committed.                                              *)
 (*                                                                         *)
-(* A runner may pause or halt between any two of its steps, and takes no   *)
-(* notice of the end of its session.                                       *)
+(* InsertsSpec is that of a job without a guard row. Its transaction first *)
+(* inserts the firing's row, and so waits for another that has done so. A  *)
+(* duplicate key means that the work is done. Then the runner checks its   *)
+(* lease: the row may be missing because a later attempt has succeeded and *)
+(* deleted it. A lease that is valid for its runner is live in the cluster *)
+(* (GIVES_UP_FIRST of Sessions).                                           *)
+(*                                                                         *)
+(* A runner may pause or halt between any two of its steps. Outside that   *)
+(* check, it takes no notice of the end of its session.                    *)
 (***************************************************************************)
 EXTENDS Runs
 
@@ -40,6 +47,13 @@ MayDelete(i) == \E k \in 1 .. Len(finished) : finished[k].token = claims[i].toke
 
 \* The guard row lets a transaction commit if it has no larger token.
 Passes(i) == claims[i].token >= guard
+
+\* An insert waits while another transaction has inserted the same row and has not ended.
+MayInsert(i) ==
+  \A j \in 1 .. Len(claims) : claims[j].firing = claims[i].firing => step[j] \notin {"inserted", "working"}
+
+\* After its insert, a runner works if its lease is valid.
+MayWork(i) == Live(claims[i])
 
 -----------------------------------------------------------------------------
 
@@ -81,15 +95,51 @@ Delete(i) ==
   /\ rows' = rows \ {claims[i].firing}
   /\ UNCHANGED <<vars, guard, step, committed>>
 
-RowsNext ==
+\* Without a guard row: its transaction begins, and inserts the row.
+Insert(i) ==
+  /\ step[i] = "claimed"
+  /\ MayInsert(i)
+  /\ Reach(i, IF IsDone(claims[i].firing) THEN "done" ELSE "inserted")
+  /\ UNCHANGED <<vars, guard, rows, committed>>
+
+\* It checks its lease, and begins to work.
+CheckLease(i) ==
+  /\ step[i] = "inserted"
+  /\ MayWork(i)
+  /\ Reach(i, "working")
+  /\ UNCHANGED <<vars, guard, rows, committed>>
+
+\* Its transaction commits the work and the row, however late.
+CommitInserted(i) ==
+  /\ step[i] = "working"
+  /\ rows' = rows \cup {claims[i].firing}
+  /\ committed' = committed \cup {i}
+  /\ Reach(i, "done")
+  /\ UNCHANGED <<vars, guard>>
+
+\* Its transaction is rolled back.
+RollBack(i) ==
+  /\ step[i] \in {"inserted", "working"}
+  /\ Reach(i, "ended")
+  /\ UNCHANGED <<vars, guard, rows, committed>>
+
+\* What both kinds of job do around their transaction.
+Around ==
   \/ \E s \in Session :
        \/ \E f \in Firing : /\ Claim(s, f)
                             /\ step' = Append(step, "claimed")
                             /\ UNCHANGED <<guard, rows, committed>>
        \/ End(s) /\ UNCHANGED database
-  \/ \E i \in 1 .. Len(claims) : Raise(i) \/ Look(i) \/ Commit(i) \/ Report(i) \/ Delete(i)
+  \/ \E i \in 1 .. Len(claims) : Report(i) \/ Delete(i)
+
+RowsNext == Around \/ \E i \in 1 .. Len(claims) : Raise(i) \/ Look(i) \/ Commit(i)
 
 RowsSpec == RowsInit /\ [][RowsNext]_<<vars, database>>
+
+InsertsNext ==
+  Around \/ \E i \in 1 .. Len(claims) : Insert(i) \/ CheckLease(i) \/ CommitInserted(i) \/ RollBack(i)
+
+InsertsSpec == RowsInit /\ [][InsertsNext]_<<vars, database>>
 
 -----------------------------------------------------------------------------
 

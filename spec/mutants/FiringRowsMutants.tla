@@ -13,4 +13,7 @@ UpToTheNewest(f) == \E g \in rows : g >= f
 
 \* A row is deleted before the cluster has taken the outcome.
 AtOnce(i) == TRUE
+
+\* An attempt goes on without a condition.
+Regardless(i) == TRUE
 =============================================================================

@@ -82,6 +82,7 @@ class LawsTest {
                         laws("DueWork", "MCDueWork", DUE_WORK),
                         laws("Names", "MCNames", NAMES),
                         laws("FiringRows", "MCFiringRows", FIRING_ROWS),
+                        laws("FiringRows", "MCFiringInserts", FIRING_ROWS),
                         laws("Outbox", "MCOutbox", OUTBOX),
                         laws("Outbox", "MCRestoredOutbox", OUTBOX),
                         laws("Outbox", "MCCursors", OUTBOX),

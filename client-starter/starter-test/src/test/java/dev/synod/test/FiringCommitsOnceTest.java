@@ -28,7 +28,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Does the transaction of a fenced job commit once for each firing, although its run is repeated? */
+/** Does the transaction of a job commit once for each firing, although its run is repeated? */
 @SynodTest
 @SpringBootTest(
         classes = FiringCommitsOnceTest.Application.class, properties = "spring.datasource.generate-unique-name=true")
@@ -55,7 +55,7 @@ class FiringCommitsOnceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"settle", "settleLocked"})
+    @ValueSource(strings = {"settle", "settleLocked", "unfenced"})
     void aRunWhoseReportIsLostSucceedsWithoutRunningAgain(String job) {
         var firing = commitWithoutReport(job);
 
@@ -85,14 +85,15 @@ class FiringCommitsOnceTest {
         }
     }
 
-    @Test
-    void aRunThatIsReportedOrRolledBackLeavesNoRow() {
-        jobs.runNow("settle");
+    @ParameterizedTest
+    @ValueSource(strings = {"settle", "unfenced"})
+    void aRunThatIsReportedOrRolledBackLeavesNoRow(String job) {
+        jobs.runNow(job);
         synod.advance(Duration.ofSeconds(1));
         work.atTheEnd(() -> {
             throw new IllegalStateException("the bank is closed");
         });
-        assertThatThrownBy(() -> jobs.runNow("settle")).hasMessage("the bank is closed");
+        assertThatThrownBy(() -> jobs.runNow(job)).hasMessage("the bank is closed");
 
         assertThat(firings("settled")).hasSize(1);
         assertThat(firings("synod_firing")).isEmpty();
@@ -134,6 +135,21 @@ class FiringCommitsOnceTest {
                 .returns(3, Run::attempt);
         assertThat(firings("settled")).containsExactly(firing, firing);
         assertThat(jdbc.update("delete from synod_firing")).isEqualTo(1);
+    }
+
+    /** Spring also commits after a checked exception. The row would let the repetition succeed without its work. */
+    @Test
+    void withoutAFenceAFailureThatCommitsIsNotTakenForDone() {
+        var firing = synod.clock().instant();
+        work.atTheEnd(() -> {
+            throw new UnsupportedOperationException("half done");
+        });
+        assertThatThrownBy(() -> jobs.runNow("unfenced")).hasMessage("half done");
+        work.atTheEnd(() -> {});
+
+        jobs.runAgain("unfenced", firing);
+
+        assertThat(firings("settled")).containsExactly(firing, firing);
     }
 
     private Instant commitWithoutReport(String job) {
@@ -181,6 +197,13 @@ class FiringCommitsOnceTest {
         @Transactional
         @Fenced
         public void settleLocked() {
+            write();
+        }
+
+        @Scheduled(cron = Scheduled.CRON_DISABLED)
+        @OncePerCluster("unfenced")
+        @Transactional(noRollbackFor = UnsupportedOperationException.class)
+        public void unfenced() {
             write();
         }
 

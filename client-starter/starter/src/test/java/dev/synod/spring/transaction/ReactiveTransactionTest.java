@@ -9,6 +9,7 @@ import dev.synod.api.clock.VectorClock;
 import dev.synod.api.event.Event;
 import dev.synod.client.Events;
 import dev.synod.client.LockUnavailableException;
+import dev.synod.client.LeaseLostException;
 import dev.synod.client.Locks;
 import dev.synod.client.SynodException;
 import dev.synod.spring.CausalEvent;
@@ -231,6 +232,19 @@ class ReactiveTransactionTest {
 
             assertThat(story).containsExactly("begin", "held true", "commit");
             assertThat(cluster.isAnyHeld()).isFalse();
+        });
+    }
+
+    @Test
+    void aTransactionInsideOrAroundALostLockIsRolledBack() {
+        with((shop, transaction) -> {
+            var losing = Mono.fromRunnable(() -> cluster.lose("shop")).thenReturn("done");
+            var inside = shop.lockedTransaction(losing);
+            var around = shop.inTransaction(shop.locked(Mono.just("read")).then(losing));
+
+            assertThatThrownBy(inside::block).isInstanceOf(LeaseLostException.class);
+            assertThatThrownBy(around::block).isInstanceOf(LeaseLostException.class);
+            assertThat(story).containsExactly("begin", "rollback", "begin", "rollback");
         });
     }
 
