@@ -11,6 +11,7 @@ import dev.synod.api.AbortedCalls;
 import dev.synod.api.Run;
 import dev.synod.api.StartRunRequest;
 import dev.synod.client.Timers;
+import dev.synod.spring.Fenced;
 import dev.synod.spring.JobDefinition;
 import dev.synod.spring.Jobs;
 import dev.synod.spring.LeaderOnly;
@@ -136,10 +137,11 @@ class HungCallsTest {
         assertThat(town.booked()).isEmpty();
     }
 
+    /** Without a fence, the repetition would wait for the transaction that hangs. */
     @Test
     void forceFreesAJobInTheInstanceInWhichItHangs() {
         hang("settle 1");
-        town.starts("a", Settling.class);
+        town.starts("a", FencedSettlement.class);
         town.advance(ofSeconds(70));
 
         aborted("settle", true);
@@ -287,6 +289,23 @@ class HungCallsTest {
         public void settle() {
             jdbc.update("insert into booking (sequence) values (?)", CurrentLease.run().attempt());
             work("settle " + CurrentLease.run().attempt(), timers);
+        }
+    }
+
+    @Import(Town.VirtualScheduling.class)
+    static class FencedSettlement extends Settlement {
+
+        FencedSettlement(JdbcTemplate jdbc, Timers timers) {
+            super(jdbc, timers);
+        }
+
+        @Scheduled(cron = "0 1 0 * * *", zone = "UTC")
+        @OncePerCluster(value = "settle", retries = 1)
+        @Transactional
+        @Fenced
+        @Override
+        public void settle() {
+            super.settle();
         }
     }
 

@@ -51,9 +51,9 @@ import org.springframework.core.annotation.AliasFor;
  * <p>If a listener calls the method after a commit, give the method {@code Propagation.REQUIRES_NEW}. Otherwise it
  * joins the finished transaction, and its writes may commit after the lock is released, or never.
  *
- * <p>It does not protect against a holder that pauses for longer than its session's TTL. It may wake up and write when
- * another instance already has the lock. {@link Fenced} rejects such a write to the database. Other systems have to
- * compare the fencing token themselves.
+ * <p>A transaction under a lock that is known to be lost is rolled back. But a holder may pause after that check, and
+ * commit when another instance already has the lock. {@link Fenced} rejects such a write to the database. Other systems
+ * have to compare the fencing token themselves.
  */
 @Documented
 @Reflective(MethodHints.class)

@@ -38,8 +38,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  * lost by then, the method does not begin, and {@code otherwise} applies. As with {@link DistributedLock}, a call fails
  * if it returns a response whose body is computed later.
  *
- * <p>It does not protect what the method writes. An instance that pauses during the call may wake up when another one
- * already leads. {@link Fenced} rejects its late writes.
+ * <p>The call's transactions are rolled back if the lead is known to be lost. An instance that pauses after that check
+ * may wake up when another one already leads. {@link Fenced} rejects its late writes.
  */
 @Documented
 @Reflective(MethodHints.class)

@@ -27,9 +27,9 @@ import java.lang.annotation.Target;
  * {@link #retries} says. If Synod was away at some firings, the newest of them runs when it is back. Firings at which
  * no instance was running are made up as {@link #catchUp} says. Each run has the time of its own firing.
  *
- * <p>If this method itself is {@code @Transactional} and {@link Fenced}, a firing commits once. Its transaction also
- * writes a row into the table {@code synod_firing}. A repeated run finds that row, and succeeds without calling the
- * method.
+ * <p>If this method itself is {@code @Transactional}, and its database has the table {@code synod_firing}, a firing
+ * commits once. Its transaction also writes a row there. A repeated run finds that row, and succeeds without calling
+ * the method. Without {@link Fenced}, it first waits for the transaction of an earlier attempt.
  *
  * <p>It does not protect other work from being done twice, such as sending a mail, or the transactions of other beans
  * that the method calls: a repeated run begins at the beginning.

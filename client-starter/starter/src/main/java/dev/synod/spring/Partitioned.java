@@ -28,8 +28,8 @@ import org.springframework.core.annotation.AliasFor;
  * <p>An instance takes keys from the moment the application is ready. The first call waits until it has its share, at
  * most {@code synod.client.leader-wait}. With a cron schedule, each key gets each firing once, also if it moves then.
  *
- * <p>It does not protect what the method writes. An instance that pauses during the call may wake up when another one
- * owns the key. {@link Fenced} rejects its late writes.
+ * <p>The call's transactions are rolled back if the key is known to be lost. An instance that pauses after that check
+ * may wake up when another one owns the key. {@link Fenced} rejects its late writes.
  */
 @Documented
 @Reflective(MethodHints.class)

@@ -65,13 +65,12 @@ class StoppedHolderIT {
         assertThat(amount()).isEqualTo(8);
     }
 
-    /** Else the test above would show nothing. */
     @Test
     @Tag("long")
-    void withoutTheAnnotationWhatTheNextHolderWroteIsLost() throws Exception {
-        assertThat(stoppedAndReplaced("unfenced")).isEqualTo("HOLDER committed");
+    void withoutTheAnnotationTheStoppedOneKnowsOfItsLossAndRollsBack() throws Exception {
+        assertThat(stoppedAndReplaced("unfenced")).isEqualTo("HOLDER LeaseLostException");
 
-        assertThat(amount()).isEqualTo(7);
+        assertThat(amount()).isEqualTo(8);
     }
 
     private String stoppedAndReplaced(String how) throws Exception {

@@ -4,6 +4,7 @@ import dev.synod.client.HeldLock;
 import dev.synod.client.Lease;
 import dev.synod.client.LeaseEnd;
 import dev.synod.client.Timers;
+import dev.synod.spring.transaction.LockUse;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -75,6 +76,9 @@ final class LimitedHold implements Lease {
             }
         }
         lose();
+        if (held instanceof LockUse use) {
+            use.expire();
+        }
         timing.executor().execute(held::close);
     }
 

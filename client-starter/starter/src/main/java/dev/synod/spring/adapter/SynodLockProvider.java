@@ -7,6 +7,7 @@ import dev.synod.client.SynodException;
 import dev.synod.client.TimedHold;
 import dev.synod.client.Timers;
 import dev.synod.spring.aop.CurrentLease;
+import dev.synod.spring.transaction.LockUse;
 import dev.synod.spring.transaction.TransactionEnd;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -132,6 +133,9 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
     }
 
     private Kept begun(HeldLock held, LockConfiguration configuration, long asked) {
+        if (held instanceof LockUse use) {
+            use.allowLateCommits(); // ShedLock lets a job go on after lockAtMostFor
+        }
         // If its transaction had the lock before, it has the end time of that first use.
         held.timed().ifPresent(timed -> timed.extendTo(after(asked, configuration.getLockAtMostFor())));
         var hold = new LimitedHold(held, timing);

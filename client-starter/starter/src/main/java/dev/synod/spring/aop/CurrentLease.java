@@ -6,8 +6,10 @@ import dev.synod.client.Partition;
 import dev.synod.client.Runs.ClaimedRun;
 import dev.synod.spring.transaction.LockUse;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +57,15 @@ public final class CurrentLease {
                 throw new LeaseLostException(lease.name(), lease.fencingToken());
             }
         }
+    }
+
+    /** The lease of the innermost annotation or {@link #with}, and those around it that enclose it. */
+    public static Stream<Lease> ofCalls() {
+        return Stream.ofNullable(CURRENT.get())
+                .flatMap(innermost -> Stream.concat(
+                        Stream.of(innermost),
+                        Stream.iterate(innermost.outer(), Objects::nonNull, Scope::outer).filter(Scope::encloses)))
+                .map(Scope::lease);
     }
 
     /**

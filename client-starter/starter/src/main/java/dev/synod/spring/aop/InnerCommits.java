@@ -1,5 +1,8 @@
 package dev.synod.spring.aop;
 
+import dev.synod.client.Lease;
+import dev.synod.client.LeaseLostException;
+import dev.synod.spring.transaction.CommitGuard;
 import dev.synod.spring.transaction.SubscriptionLocal;
 import java.util.Optional;
 import java.util.Queue;
@@ -19,6 +22,7 @@ public final class InnerCommits {
 
     private final Optional<InnerCommits> outer;
     private final Queue<CompletableFuture<?>> pending = new ConcurrentLinkedQueue<>();
+    private volatile Optional<Lease> lease = Optional.empty();
 
     /** @param context the subscriber's, which may belong to another subscription with a lease or a transaction */
     InnerCommits(ContextView context) {
@@ -33,6 +37,17 @@ public final class InnerCommits {
     /** Subscribes to the work. Events that its subscriber begins meanwhile cannot be told apart, and count too. */
     void during(Runnable subscribing) {
         OUTER.during(this, subscribing);
+    }
+
+    /** Tells the lease of the subscription; empty when that has ended. */
+    void under(Optional<Lease> current) {
+        lease = current;
+    }
+
+    /** @throws LeaseLostException if this subscription, or one around it, is known to have lost its lease */
+    void requireLeases() {
+        lease.ifPresent(CommitGuard::requireNotLost);
+        outer.ifPresent(InnerCommits::requireLeases);
     }
 
     /** Completes when the transactions that are about to commit now have ended. */

@@ -5,6 +5,7 @@ import dev.synod.client.Lease;
 import dev.synod.client.LeaseLostException;
 import dev.synod.spring.Otherwise;
 import dev.synod.spring.WhenLost;
+import dev.synod.spring.transaction.CommitGuard;
 import dev.synod.spring.transaction.TransactionEnd;
 import java.lang.reflect.Method;
 import java.util.Optional;
@@ -118,6 +119,9 @@ public record LeaseInvocation(
                 interruption.end();
             }
             CurrentLease.leave(outer);
+            if (result.skipped().isEmpty() && inner.result().skipped().isEmpty()) { // a skipped run ends at once
+                CommitGuard.dependOn(lease);
+            }
             if (!handedOn) {
                 leave(lease, result, TransactionEnd.ofThread());
             }

@@ -175,7 +175,9 @@ final class ReactorCalls {
                     CurrentLease.leave(outer);
                 }
             }));
-            return Flux.from(work)
+            commits.under(Optional.of(granted));
+            return ReactiveTransactionEnd.beforeCommit(commits::requireLeases)
+                    .thenMany(work)
                     .doOnNext(value -> ResponseBodies.requireNoWork(guard.method(), value))
                     .onErrorResume(error -> error instanceof OuterLeases.Lost lost && lost.isOf(granted), lost -> {
                         removeLease.run();
@@ -251,7 +253,10 @@ final class ReactorCalls {
         }
 
         private Mono<Void> leave(Lease granted, WorkResult result) {
-            Mono<Void> left = Mono.fromRunnable(() -> guard.leave(granted, result, transaction.end()));
+            Mono<Void> left = Mono.fromRunnable(() -> {
+                commits.under(Optional.empty());
+                guard.leave(granted, result, transaction.end());
+            });
             return onItsThread(left, ReactorThreads.RELEASING);
         }
     }

@@ -1,6 +1,7 @@
 package dev.synod.spring.aop;
 
 import dev.synod.spring.transaction.NewTransaction;
+import dev.synod.spring.transaction.ReactiveTransactionEnd;
 import dev.synod.spring.transaction.TransactionEnd.Status;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -16,7 +17,7 @@ import reactor.util.context.ContextView;
  * One subscription of a {@code @Transactional} method. If the subscriber cancels first, Spring rolls the transaction
  * back. If the work is done first, Spring commits anyway, and a cancellation is not passed on, so that the end of the
  * commit is seen. Leases around the method wait for that end, and those inside it are not kept beyond it.
- * Needs Reactor.
+ * It is rolled back if one of these leases is known to be lost. Needs Reactor.
  */
 final class WatchedTransaction {
 
@@ -56,7 +57,8 @@ final class WatchedTransaction {
             commits.add(end); // first, so that it is there for a cancellation that comes second
             return settle(State.DONE) ? Mono.empty() : Mono.never();
         });
-        return Flux.<Object>from(work)
+        return ReactiveTransactionEnd.beforeCommit(commits::requireLeases)
+                .<Object>thenMany(Flux.from(work))
                 .onErrorResume(failure -> done.then(Mono.error(failure)))
                 .concatWith(done);
     }

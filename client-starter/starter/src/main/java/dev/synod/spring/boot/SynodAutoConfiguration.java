@@ -10,6 +10,7 @@ import dev.synod.spring.Jobs;
 import dev.synod.spring.advisor.LifecycleAdvisor;
 import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.aop.AnnotationTexts;
+import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.aop.JobCommitAdvisor;
 import dev.synod.spring.aop.ReactiveTransactionAdvisors;
 import dev.synod.spring.aop.RefreshAdvisor;
@@ -198,7 +199,7 @@ public final class SynodAutoConfiguration {
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
         @ConditionalOnClass(name = "org.springframework.transaction.ConfigurableTransactionManager")
         static SmartInitializingSingleton synodCommitGuard(ConfigurableListableBeanFactory beans) {
-            return CommitGuard.Listener.forManagersIn(beans);
+            return CommitGuard.Listener.forManagersIn(beans, CurrentLease::ofCalls);
         }
 
         @Bean

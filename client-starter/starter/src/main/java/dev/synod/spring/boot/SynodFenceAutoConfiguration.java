@@ -7,6 +7,7 @@ import dev.synod.spring.fence.FenceFilter;
 import dev.synod.spring.fence.FenceGuard;
 import dev.synod.spring.fence.FenceGuards;
 import dev.synod.spring.fence.FencedInterceptor;
+import dev.synod.spring.fence.UnfencedFirings;
 import dev.synod.spring.jdbc.TableInitializer;
 import dev.synod.spring.jdbc.TableSet;
 import jakarta.servlet.Filter;
@@ -80,6 +81,12 @@ public final class SynodFenceAutoConfiguration {
         return advisor(
                 FencedInterceptor.inside(new FenceGuards(beans), new AnnotationTexts(beans), inNamespace, ttl::obtain),
                 Ordered.LOWEST_PRECEDENCE);
+    }
+
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static DefaultPointcutAdvisor synodUnfencedFiringsAdvisor(ConfigurableListableBeanFactory beans) {
+        return UnfencedFirings.advisor(new FenceGuards(beans));
     }
 
     private static DefaultPointcutAdvisor advisor(Advice advice, int order) {

@@ -93,6 +93,15 @@ public final class FenceGuards {
                         new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_NOT_SUPPORTED)));
     }
 
+    /** A guard in this database: a bean, or else one for the default schema. */
+    FenceGuard in(DataSource database) {
+        return beans.getBeanProvider(FenceGuard.class)
+                .orderedStream()
+                .filter(guard -> guard.isIn(database))
+                .findFirst()
+                .orElseGet(() -> new FenceGuard(database));
+    }
+
     private FenceGuard find(Method method, Class<?> target) {
         var guards = beans.getBeanProvider(FenceGuard.class);
         var database = database(method, target);
@@ -122,7 +131,7 @@ public final class FenceGuards {
     }
 
     /** The DataSource of the method's transaction manager; empty if the method does not say or the manager has none. */
-    private Optional<DataSource> database(Method method, Class<?> target) {
+    Optional<DataSource> database(Method method, Class<?> target) {
         // Managers for JDBC and for JPA have this property, and no common type that says so.
         return attribute(method, target)
                 .flatMap(it -> manager(it, method))
@@ -131,7 +140,7 @@ public final class FenceGuards {
                 .map(properties -> (DataSource) properties.getPropertyValue("dataSource"));
     }
 
-    private Optional<TransactionAttribute> attribute(Method method, Class<?> target) {
+    Optional<TransactionAttribute> attribute(Method method, Class<?> target) {
         return Optional.ofNullable(beans.getBeanProvider(TransactionAttributeSource.class)
                 .getIfUnique(AnnotationTransactionAttributeSource::new)
                 .getTransactionAttribute(method, target));

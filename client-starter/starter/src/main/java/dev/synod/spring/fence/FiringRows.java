@@ -6,18 +6,29 @@ import dev.synod.spring.Partitioned;
 import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.aop.FiringOfKey;
 import dev.synod.spring.aop.MisusedAnnotationException;
+import dev.synod.spring.jdbc.Product;
+import dev.synod.spring.jdbc.RowWaitWarning;
 import dev.synod.spring.jdbc.Table;
 import dev.synod.spring.jdbc.TableSchema;
+import dev.synod.spring.transaction.CommitGuard;
 import java.lang.reflect.Method;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.dao.DataAccessException;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -40,6 +51,9 @@ final class FiringRows {
     private final Table definition;
     private final String table;
     private final JdbcTemplate jdbc;
+
+    /** The databases and schemas in which an insert has found no table. Each such error is in the database's log. */
+    private final Set<String> withoutTable = ConcurrentHashMap.newKeySet();
 
     FiringRows(DataSource dataSource, TableSchema schema) {
         this.dataSource = dataSource;
@@ -99,26 +113,134 @@ final class FiringRows {
      * the call's token, so that no earlier attempt can still commit.
      */
     @Nullable Object proceed(MethodInvocation call, Method method) throws Throwable {
-        var run = FiringOfKey.of(call)
-                .map(Row::of)
-                .or(() -> CurrentLease.innermostRun().filter(any -> isJob(method)).map(Row::of))
-                .orElse(null);
-        if (run == null || TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
+        var run = rowOf(call, method).orElse(null);
+        if (run == null) {
             return call.proceed();
         }
         run.onConfirmed().accept(() -> delete(run));
         // A first attempt does not read: with SERIALIZABLE, PostgreSQL would see conflicts between different jobs.
         if (run.mayExist() && exists(run)) {
-            LOG.info("an earlier attempt has committed the run {} of {}, so it is done", run.firing(), run.job());
-            return method.getReturnType() == Optional.class ? Optional.empty() : null;
+            return done(run, method);
         }
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
             public void beforeCommit(boolean readOnly) {
-                jdbc.update("insert into " + table + " (job, firing) values (?, ?)", run.job(), run.firing());
+                jdbc.update(insertion(), run.job(), run.firing());
             }
         });
         return call.proceed();
+    }
+
+    /**
+     * The same for a method without a guard row, if the database has the table. Its transaction inserts the row first,
+     * and so waits for an earlier attempt that is still at work.
+     *
+     * @param rollsBack whether an exception of the method rolls its transaction back
+     */
+    @Nullable Object proceedUnfenced(MethodInvocation call, Method method, Predicate<Throwable> rollsBack)
+            throws Throwable {
+        var run = rowOf(call, method).orElse(null);
+        var inserted = run == null ? Insert.IMPOSSIBLE : insert(run);
+        if (run == null || inserted == Insert.IMPOSSIBLE) {
+            return call.proceed();
+        }
+        run.onConfirmed().accept(() -> delete(run));
+        if (inserted == Insert.DUPLICATE) {
+            return done(run, method);
+        }
+        try {
+            // The row is also missing if a later attempt has succeeded, and has deleted it.
+            CurrentLease.ofCalls().forEach(CommitGuard::requireNotLost);
+            return call.proceed();
+        } catch (Throwable failure) {
+            if (!rollsBack.test(failure)) {
+                takeBack(run, failure);
+            }
+            throw failure;
+        }
+    }
+
+    private enum Insert {
+        NEW,
+        DUPLICATE,
+        /** The database has no such table, or takes no writes. */
+        IMPOSSIBLE
+    }
+
+    private Insert insert(Row run) {
+        var warning = RowWaitWarning.schedule(table, run.job());
+        try {
+            return Objects.requireNonNull(jdbc.execute((Connection connection) -> insert(connection, run)));
+        } finally {
+            warning.cancel();
+        }
+    }
+
+    /** Finds out on the transaction's own connection whether the table exists: each tenant may have another. */
+    private Insert insert(Connection connection, Row run) throws SQLException {
+        if (Product.of(connection) == Product.OTHER
+                || connection.isReadOnly()
+                || (!withoutTable.isEmpty() && withoutTable.contains(placeOf(connection)))) {
+            return Insert.IMPOSSIBLE;
+        }
+        var before = connection.setSavepoint(); // in PostgreSQL, an error would end the transaction
+        var result = Insert.NEW;
+        try (var statement = connection.prepareStatement(insertion())) {
+            statement.setString(1, run.job());
+            statement.setString(2, run.firing());
+            KeyWait.bound(statement);
+            statement.executeUpdate();
+        } catch (SQLException failed) {
+            if (KeyWait.hasEnded(failed)) {
+                throw new GuardRowLockedException("the firing " + run.firing() + " of " + run.job(), failed);
+            }
+            var kind = jdbc.getExceptionTranslator().translate("firing", null, failed);
+            boolean isMissing = kind instanceof BadSqlGrammarException;
+            if (kind instanceof DuplicateKeyException) {
+                result = Insert.DUPLICATE;
+            } else if (isMissing || GuardRow.READ_ONLY_TRANSACTION.equals(failed.getSQLState())) {
+                result = Insert.IMPOSSIBLE;
+            } else {
+                throw failed;
+            }
+            connection.rollback(before);
+            if (isMissing && withoutTable.add(placeOf(connection))) {
+                LOG.info("the database has no usable table {}, so a transactional job is repeated if its instance dies"
+                        + " after the commit. To prevent that, set synod.client.fence.initialize=always", table);
+            }
+        }
+        connection.releaseSavepoint(before);
+        return result;
+    }
+
+    private static String placeOf(Connection connection) throws SQLException {
+        return connection.getMetaData().getURL() + " " + connection.getCatalog() + " " + connection.getSchema();
+    }
+
+    /** Spring commits after a checked exception. With the row, the next attempt would succeed without its work. */
+    private void takeBack(Row run, Throwable failure) {
+        try {
+            jdbc.update("delete from " + table + ROW, run.job(), run.firing());
+        } catch (DataAccessException aborted) {
+            failure.addSuppressed(aborted);
+        }
+    }
+
+    /** Empty if the call is for no firing, or writes nothing. */
+    private static Optional<Row> rowOf(MethodInvocation call, Method method) {
+        return FiringOfKey.of(call)
+                .map(Row::of)
+                .or(() -> CurrentLease.innermostRun().filter(any -> isJob(method)).map(Row::of))
+                .filter(any -> !TransactionSynchronizationManager.isCurrentTransactionReadOnly());
+    }
+
+    private static @Nullable Object done(Row run, Method method) {
+        LOG.info("an earlier attempt has committed the run {} of {}, so it is done", run.firing(), run.job());
+        return method.getReturnType() == Optional.class ? Optional.empty() : null;
+    }
+
+    private String insertion() {
+        return "insert into " + table + " (job, firing) values (?, ?)";
     }
 
     private boolean exists(Row run) {
@@ -135,7 +257,7 @@ final class FiringRows {
             if (!connection.getAutoCommit()) {
                 connection.commit();
             }
-        } catch (SQLException failed) {
+        } catch (SQLException | RuntimeException failed) { // a routing DataSource may need a tenant
             LOG.warn("the row of the run {} of {} stays in {}, which does no harm: {}",
                     run.firing(), run.job(), TABLE, failed.getMessage());
         }

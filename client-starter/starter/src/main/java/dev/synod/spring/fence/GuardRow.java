@@ -1,17 +1,13 @@
 package dev.synod.spring.fence;
 
-import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.jdbc.Product;
 import dev.synod.spring.jdbc.RowWaitWarning;
 import dev.synod.spring.jdbc.TableSchema;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.SQLTimeoutException;
 import java.time.OffsetDateTime;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.springframework.dao.CannotAcquireLockException;
@@ -35,13 +31,7 @@ final class GuardRow {
     /** The error code of MySQL and MariaDB. Its SQL state is the one that PostgreSQL has for a changed row. */
     private static final int DEADLOCK = 1213;
 
-    /** How many seconds the owner of a key waits for the row. Its other keys wait as long. */
-    private static final int WAIT_OF_KEY = 2;
-
-    /** The SQL states of a statement that its timeout has ended: in PostgreSQL, and in MySQL and MariaDB. */
-    private static final Set<String> CANCELLED = Set.of("57014", "70100");
-
-    private static final String READ_ONLY_TRANSACTION = "25006";
+    static final String READ_ONLY_TRANSACTION = "25006";
     private static final String NOT_SERIALIZABLE = "40001";
 
     /** Returns the row with this token or a larger one, or none if another transaction has just stored such a token. */
@@ -68,7 +58,6 @@ final class GuardRow {
     private final boolean isQualified;
     private final String name;
     private final long token;
-    private final boolean isOfKey = CurrentLease.innermostPartition().isPresent();
 
     private Optional<IdleLimit> idleLimit = Optional.empty();
 
@@ -103,13 +92,6 @@ final class GuardRow {
     private String locking(String columns) throws SQLException {
         return "select " + columns + idleLimit.map(limit -> ", " + limit.sql()).orElse("") + " from " + table
                 + " where name = ?" + Dialect.of(connection).lock;
-    }
-
-    /** H2 would keep the timeout for the whole connection, and ends each wait for a row by itself. */
-    private void boundWait(PreparedStatement write) throws SQLException {
-        if (isOfKey && Dialect.of(connection) != Dialect.H2) {
-            write.setQueryTimeout(WAIT_OF_KEY);
-        }
     }
 
     /** Stores the token if the row has a smaller one or is missing. The row stays locked until the transaction ends. */
@@ -149,7 +131,7 @@ final class GuardRow {
             statement.setLong(2, token);
             statement.setString(3, name);
             statement.setLong(4, token);
-            boundWait(statement);
+            KeyWait.bound(statement);
             try (var answer = statement.executeQuery()) {
                 if (!answer.next()) {
                     return Optional.empty();
@@ -326,7 +308,7 @@ final class GuardRow {
             if (onlyIfLarger) {
                 statement.setLong(3, token);
             }
-            boundWait(statement);
+            KeyWait.bound(statement);
             return statement.executeUpdate();
         }
     }
@@ -349,9 +331,8 @@ final class GuardRow {
     }
 
     private DataAccessException translated(SQLException failed) {
-        boolean isLate = failed instanceof SQLTimeoutException || CANCELLED.contains("" + failed.getSQLState());
-        if (isOfKey && isLate) {
-            return new GuardRowLockedException(name, failed);
+        if (KeyWait.hasEnded(failed)) {
+            return new GuardRowLockedException("the guard row of " + name, failed);
         }
         var translated = TRANSLATOR.translate("guard row", null, failed);
         if (translated instanceof BadSqlGrammarException) {

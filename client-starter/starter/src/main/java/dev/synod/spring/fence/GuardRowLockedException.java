@@ -4,14 +4,14 @@ import dev.synod.spring.aop.FiringOfKey;
 import java.sql.SQLException;
 import org.springframework.dao.QueryTimeoutException;
 
-/** The owner of a key could not store its token in time, because another transaction keeps the guard row locked. */
+/** The owner of a key could not begin in time, because another transaction keeps its guard row or firing locked. */
 public final class GuardRowLockedException extends QueryTimeoutException implements FiringOfKey.HeldUp {
 
     private static final long serialVersionUID = 1;
 
-    GuardRowLockedException(String name, SQLException cause) {
+    GuardRowLockedException(String row, SQLException cause) {
         super(
-                "the guard row of " + name + " is still locked, probably by an earlier owner that is paused. This key"
+                row + " is still locked, probably by an earlier owner that is paused. This key"
                         + " goes on when that transaction has ended; the other keys do not wait for it",
                 cause);
     }

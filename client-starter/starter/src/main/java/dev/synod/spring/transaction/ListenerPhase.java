@@ -47,10 +47,11 @@ public final class ListenerPhase {
                         .anyMatch(frame.getDeclaringClass()::isInstance);
     }
 
-    /** JPA writes its entities, and calls their callbacks, when the transaction manager commits. */
+    /** JPA writes its entities, and calls their callbacks, when the transaction manager commits, or just before. */
     private static boolean isOfLastFlush(StackFrame frame) {
-        return AbstractPlatformTransactionManager.class.isAssignableFrom(frame.getDeclaringClass())
-                && frame.getMethodName().equals("doCommit");
+        return frame.getDeclaringClass() == CommitGuard.Listener.class
+                || (AbstractPlatformTransactionManager.class.isAssignableFrom(frame.getDeclaringClass())
+                        && frame.getMethodName().equals("doCommit"));
     }
 
     private static boolean isCalledBy(Predicate<StackFrame> caller) {

@@ -1,6 +1,7 @@
 package dev.synod.spring.transaction;
 
 import dev.synod.client.HeldLock;
+import dev.synod.client.LockOptions.Mode;
 import dev.synod.client.TimedHold;
 import dev.synod.spring.jpa.Versions;
 import java.time.Duration;
@@ -27,6 +28,8 @@ public final class LockUse implements HeldLock {
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private volatile boolean isSharedByContext;
     private volatile Versions versions = Versions.KEEP;
+    private volatile boolean guardsCommits;
+    private volatile boolean isExpired;
 
     /**
      * A use that the current thread has from now on.
@@ -37,6 +40,7 @@ public final class LockUse implements HeldLock {
         this.name = name;
         this.hold = hold;
         this.isShareable = isShareable;
+        guardsCommits = hold.options().mode() != Mode.PERMIT;
         thread = ofThread();
         thread.addLast(this);
     }
@@ -125,6 +129,21 @@ public final class LockUse implements HeldLock {
         return hold::endWork;
     }
 
+    /** Lets transactions commit after its loss. */
+    public void allowLateCommits() {
+        guardsCommits = false;
+    }
+
+    /** Notes that its time is over: the release that follows is a loss for its user. */
+    public void expire() {
+        isExpired = true;
+    }
+
+    /** Whether it is lost, and protects what transactions write. */
+    boolean forbidsCommits() {
+        return guardsCommits && (isExpired || (!hold.held().isValid() && !hold.isReleased()));
+    }
+
     /** Notes that this user need not wait until Synod has the release. Call it once at most. */
     public void allowBackgroundRelease() {
         hold.allowBackground();
@@ -146,6 +165,7 @@ public final class LockUse implements HeldLock {
         } else if (isClosed.compareAndSet(false, true)) {
             thread.removeLastOccurrence(this);
             var kept = new LockUse(name, hold, true);
+            kept.guardsCommits = guardsCommits;
             TransactionEnd.afterCompletion(status -> kept.release());
         }
     }

@@ -24,6 +24,11 @@ public final class ReactiveTransactionEnd {
         return HAS_TRANSACTIONS ? ReactiveTransactionTasks.afterCommit(task, otherwise) : otherwise;
     }
 
+    /** Runs a check before the subscriber's transaction commits, if one is pending. An exception rolls it back. */
+    public static Mono<Void> beforeCommit(Runnable check) {
+        return HAS_TRANSACTIONS ? ReactiveTransactionTasks.beforeCommit(check) : Mono.empty();
+    }
+
     /** The locks that a call has from its caller: those of the subscriber's transaction, if one is pending. */
     public static Mono<Optional<Deque<LockUse>>> locks(Deque<LockUse> outer) {
         return HAS_TRANSACTIONS ? ReactiveTransactionTasks.locks(outer) : Mono.just(Optional.empty());

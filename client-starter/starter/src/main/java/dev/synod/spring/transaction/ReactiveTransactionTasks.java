@@ -27,6 +27,7 @@ final class ReactiveTransactionTasks implements TransactionSynchronization, Prio
     private static final Logger LOG = LoggerFactory.getLogger(TransactionEnd.class);
 
     private final TransactionSynchronizationManager transaction;
+    private final Queue<Runnable> checks = new ConcurrentLinkedQueue<>();
     private final Queue<Mono<Void>> afterCommit = new ConcurrentLinkedQueue<>();
     private final Queue<Function<Status, Mono<Void>>> afterCompletion = new ConcurrentLinkedQueue<>();
     private volatile boolean isCommitted;
@@ -40,6 +41,10 @@ final class ReactiveTransactionTasks implements TransactionSynchronization, Prio
 
     private ReactiveTransactionTasks(TransactionSynchronizationManager transaction) {
         this.transaction = transaction;
+    }
+
+    static Mono<Void> beforeCommit(Runnable check) {
+        return current().doOnNext(pending -> pending.ifPresent(tasks -> tasks.checks.add(check))).then();
     }
 
     static Mono<Void> afterCommit(Mono<Void> task, Mono<Void> otherwise) {
@@ -97,6 +102,11 @@ final class ReactiveTransactionTasks implements TransactionSynchronization, Prio
     @Override
     public int getOrder() {
         return Ordered.HIGHEST_PRECEDENCE;
+    }
+
+    @Override
+    public Mono<Void> beforeCommit(boolean readOnly) {
+        return readOnly ? Mono.empty() : Mono.fromRunnable(() -> checks.forEach(Runnable::run));
     }
 
     @Override

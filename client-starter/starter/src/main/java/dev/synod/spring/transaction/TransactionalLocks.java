@@ -201,7 +201,11 @@ public final class TransactionalLocks implements Locks {
                 ? parts.get(0)
                 : new SharedHold(cluster, new JoinedHolds(name, parts), names, options, released -> {});
         LockingRequest.note();
-        return Optional.of(new LockUse(name, hold, isOfCall));
+        var use = new LockUse(name, hold, isOfCall);
+        if (!isOfCall) {
+            CommitGuard.dependOn(use);
+        }
+        return Optional.of(use);
     }
 
     /**

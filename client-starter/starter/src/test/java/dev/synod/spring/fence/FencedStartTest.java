@@ -15,6 +15,7 @@ import dev.synod.spring.boot.SynodWebAutoConfiguration;
 import dev.synod.spring.fence.FencedApplicationTest.Scripted;
 import io.r2dbc.spi.ConnectionFactory;
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ import org.springframework.boot.test.context.runner.ReactiveWebApplicationContex
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.AbstractDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.annotation.Transactional;
@@ -202,6 +204,37 @@ class FencedStartTest {
                 .withBean(Ledger.class)
                 .withPropertyValues("synod.client.fence.initialize=never")
                 .run(context -> assertThat(context).hasNotFailed());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"never", "embedded", "always"})
+    void withADatabaseForEachTenantAndNoDefaultItStartsAndFences(String initialize) {
+        createTable(shop);
+        var tenant = new ThreadLocal<String>();
+        var routing = new AbstractRoutingDataSource() {
+            @Override
+            protected @Nullable Object determineCurrentLookupKey() {
+                return tenant.get();
+            }
+        };
+        routing.setTargetDataSources(Map.of("north", shop));
+        application
+                .withBean(DataSource.class, () -> routing)
+                .withBean(Ledger.class)
+                .withBean(Nightly.class)
+                .withPropertyValues(
+                        "synod.client.fence.initialize=" + initialize,
+                        "spring.jpa.properties.hibernate.default_schema=books")
+                .run(context -> {
+                    tenant.set("north");
+                    CurrentLease.with(new Scripted("work", 7, true), () -> {
+                        context.getBean(Ledger.class).write();
+                        return 0;
+                    });
+
+                    assertThat(new JdbcTemplate(shop).queryForList("select token from synod_fence", Long.class))
+                            .containsExactly(7L);
+                });
     }
 
     private static void createTable(DataSource database) {

@@ -1,5 +1,7 @@
 package dev.synod.spring.fence;
 
+import dev.synod.client.LeaseLostException;
+
 /** An application as a process: it takes the lock, reads, says so, waits for a line, writes, commits. */
 final class LockHolderProcess {
 
@@ -15,8 +17,8 @@ final class LockHolderProcess {
                 ledger.unfenced(7, HolderProcess::waitForALine);
             }
             HolderProcess.say("committed");
-        } catch (StaleFencingTokenException stale) {
-            HolderProcess.say("StaleFencingTokenException");
+        } catch (StaleFencingTokenException | LeaseLostException late) {
+            HolderProcess.say(late.getClass().getSimpleName());
         }
     }
 }
