@@ -18,36 +18,47 @@ import javax.sql.DataSource;
  */
 record PoolComparison(DataSource pool, Connector own, boolean hasOwnUser, boolean hasOwnSchema) {
 
+    private static final int VALIDATION_SECONDS = 10;
+
     /**
      * Returns the connector for the log. If the pool does not answer yet, that compares its first connection.
      *
      * @throws InvalidSettingException if the pool connects, and Synod does not, or arrives elsewhere
      */
     Connector checked() {
-        var pooled = placeOfPool();
-        if (pooled.isEmpty()) {
-            var isCompared = new AtomicBoolean();
-            return () -> {
-                if (!isCompared.get()) {
-                    compareLate();
-                    isCompared.set(true);
+        for (int attempt = 1; ; attempt++) {
+            var pooled = placeOfPool();
+            if (pooled.isEmpty()) {
+                return comparingLate();
+            }
+            String arrived;
+            try {
+                arrived = placeOfOwn();
+            } catch (SQLException | RuntimeException failed) {
+                if (attempt == 1) {
+                    continue; // an outage may have begun between the two
                 }
-                return own.open();
-            };
+                throw new InvalidSettingException(
+                        "the application's pool connects, but Synod's own connection beside it fails ("
+                                + UnusableDatabaseException.said(failed) + ")",
+                        OwnConnections.REMEDY);
+            }
+            if (!arrived.equals(pooled.get())) {
+                throw new InvalidSettingException(difference(pooled.get(), arrived), OwnConnections.REMEDY);
+            }
+            return own;
         }
-        String arrived;
-        try {
-            arrived = placeOfOwn();
-        } catch (SQLException | RuntimeException failed) {
-            throw new InvalidSettingException(
-                    "the application's pool connects, but Synod's own connection beside it fails ("
-                            + UnusableDatabaseException.said(failed) + ")",
-                    OwnConnections.REMEDY);
-        }
-        if (!arrived.equals(pooled.get())) {
-            throw new InvalidSettingException(difference(pooled.get(), arrived), OwnConnections.REMEDY);
-        }
-        return own;
+    }
+
+    private Connector comparingLate() {
+        var isCompared = new AtomicBoolean();
+        return () -> {
+            if (!isCompared.get()) {
+                compareLate();
+                isCompared.set(true);
+            }
+            return own.open();
+        };
     }
 
     private void compareLate() throws SQLException {
@@ -65,7 +76,7 @@ record PoolComparison(DataSource pool, Connector own, boolean hasOwnUser, boolea
     /** Empty if the database is away, or the {@code DataSource} needs a tenant. */
     private Optional<String> placeOfPool() {
         try (var connection = pool.getConnection()) {
-            return Optional.of(placeOf(connection));
+            return connection.isValid(VALIDATION_SECONDS) ? Optional.of(placeOf(connection)) : Optional.empty();
         } catch (SQLException | RuntimeException none) {
             return Optional.empty();
         }

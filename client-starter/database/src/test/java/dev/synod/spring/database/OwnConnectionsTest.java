@@ -12,8 +12,10 @@ import com.zaxxer.hikari.HikariCredentialsProvider;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
 import dev.synod.client.SynodSession;
+import dev.synod.sharedlog.jdbc.LogDatabase.Connector;
 import dev.synod.spring.fence.Postgres;
 import dev.synod.testreport.PgBouncer;
+import dev.synod.testreport.Ports;
 import java.net.URI;
 import java.nio.file.Path;
 import java.sql.DriverManager;
@@ -187,6 +189,21 @@ class OwnConnectionsTest {
         for (int attempt = 0; attempt < 2; attempt++) {
             assertThatThrownBy(elsewhere::open).hasMessageContainingAll(schemaOf(other), "@SynodDataSource");
         }
+    }
+
+    @Test
+    void anOutageThatBeginsDuringTheComparisonIsNoRefusal() {
+        var pool = new PGSimpleDataSource();
+        pool.setUrl(Databases.postgres());
+        var away = "jdbc:postgresql://127.0.0.1:" + Ports.free() + "/shop";
+        Connector own = () -> {
+            pool.setUrl(away);
+            return DriverManager.getConnection(away);
+        };
+
+        var connector = new PoolComparison(pool, own, false, false).checked();
+
+        assertThatThrownBy(connector::open).isInstanceOf(SQLException.class).hasMessageContaining("refused");
     }
 
     @Test
