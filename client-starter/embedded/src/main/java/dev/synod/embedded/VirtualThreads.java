@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -37,6 +38,10 @@ final class VirtualThreads implements Executor {
 
     /** The busy threads. False until a woken thread runs again: its state still shows it as waiting. */
     private final Map<Thread, Boolean> busy = new ConcurrentHashMap<>();
+
+    /** The threads in {@link #await} that an interrupt would wake. */
+    private final Set<Thread> awaiting = ConcurrentHashMap.newKeySet();
+
     private final AtomicLong started = new AtomicLong();
 
     /** The thread in {@link #settle}. It is unparked at once, since polling would take a tenth of a millisecond. */
@@ -71,6 +76,15 @@ final class VirtualThreads implements Executor {
             super("synod-virtual-" + started.incrementAndGet());
             this.task = task;
             setDaemon(true);
+        }
+
+        /** A worker that this wakes counts as busy before the interrupting thread goes on. */
+        @Override
+        public void interrupt() {
+            if (awaiting.contains(this)) {
+                busy.putIfAbsent(this, false);
+            }
+            super.interrupt();
         }
 
         @Override
@@ -135,16 +149,19 @@ final class VirtualThreads implements Executor {
         var ended = ready.handle((value, failure) -> busy.put(self, false));
         // Here: a test that sees the count may advance the time at once, and one that has advanced it reads the count.
         waiting.incrementAndGet();
+        awaiting.add(self);
         if (busy.remove(self, true)) { // unless the future is already complete
             LockSupport.unpark(settling);
         }
         try {
             ended.get();
+            awaiting.remove(self);
             busy.put(self, true);
             pass();
         } catch (ExecutionException impossible) {
             throw new IllegalStateException(impossible);
         } catch (InterruptedException interrupted) {
+            awaiting.remove(self);
             busy.put(self, true);
             throw interrupted;
         } finally {
