@@ -110,7 +110,7 @@ class JobsOverHttpTest {
         assertThat(answer.is(ProblemType.INVALID_REQUEST).response().body()).contains(said);
     }
 
-    /** Berlin has no 02:30 on 29 March 2026. */
+    /** Berlin has no 02:30 on 29 March 2026, so that firing is due when the clocks have jumped. */
     @Test
     void theFiringsOfSeveralSchedulesAreFoundBackwards() {
         var times = Timetable.read(NIGHTLY + "; every PT48H", clock.cron()).orElseThrow();
@@ -118,7 +118,7 @@ class JobsOverHttpTest {
         assertThat(times.newest(Instant.EPOCH, Instant.parse("2026-03-30T00:30:00Z"), 4))
                 .map(Instant::toString)
                 .containsExactly(
-                        "2026-03-30T00:30:00Z", "2026-03-30T00:00:00Z", "2026-03-28T01:30:00Z", "2026-03-28T00:00:00Z");
+                        "2026-03-30T00:30:00Z", "2026-03-30T00:00:00Z", "2026-03-29T01:00:00Z", "2026-03-28T01:30:00Z");
     }
 
     @ParameterizedTest
