@@ -36,6 +36,9 @@ final class ClusterCursor {
     private final SynodClient client;
     private final Timers timers;
 
+    /** That of the reader's lead. A later one may be open in another cluster, whose events the reader has not read. */
+    private final Optional<String> session;
+
     /** The cursor as of the revision that the reader follows; empty while an operator's move waits for the reader. */
     private Optional<Cursor> followed = Optional.empty();
 
@@ -57,6 +60,7 @@ final class ClusterCursor {
         this.dependencies = dependencies;
         client = dependencies.client();
         timers = dependencies.timers();
+        session = dependencies.session().session();
         toldAt = timers.nanos() - dependencies.commitInterval().toNanos();
     }
 
@@ -164,9 +168,8 @@ final class ClusterCursor {
 
     /** A move names no session. A new cluster refuses the keep-alive, and the answer of a restored one ends it. */
     private void requireSameCluster() {
-        var before = dependencies.session().session();
-        before.ifPresent(client::keepAlive);
-        if (before.isEmpty() || !before.equals(dependencies.session().session())) {
+        session.ifPresent(client::keepAlive);
+        if (session.isEmpty() || !session.equals(dependencies.session().session())) {
             throw new SynodException.Unavailable("the session has ended");
         }
     }
