@@ -499,7 +499,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: synod-rollback-74439b
+  name: synod-rollback-25f837
   namespace: "shop"
   labels:
     app.kubernetes.io/component: job
@@ -584,7 +584,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: synod-after-9159ef
+  name: synod-after-1612f0
   namespace: "shop"
   labels:
     app.kubernetes.io/component: job

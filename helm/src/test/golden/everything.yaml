@@ -913,7 +913,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: synod-rollback-113d33
+  name: synod-rollback-7de7b0
   namespace: "shop"
   labels:
     app.kubernetes.io/component: job
@@ -1008,7 +1008,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: synod-after-036fbd
+  name: synod-after-0668da
   namespace: "shop"
   labels:
     app.kubernetes.io/component: job

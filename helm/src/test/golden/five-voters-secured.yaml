@@ -520,7 +520,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: synod-rollback-71483f
+  name: synod-rollback-6d839e
   namespace: "shop"
   labels:
     app.kubernetes.io/component: job
@@ -607,7 +607,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: synod-after-dba920
+  name: synod-after-f70a2a
   namespace: "shop"
   labels:
     app.kubernetes.io/component: job

@@ -805,7 +805,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: synod-rollback-9a0ceb
+  name: synod-rollback-21876c
   namespace: "shop"
   labels:
     app.kubernetes.io/component: job
@@ -890,7 +890,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: synod-after-08f4aa
+  name: synod-after-626054
   namespace: "shop"
   labels:
     app.kubernetes.io/component: job

@@ -417,7 +417,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: synod-rollback-54e986
+  name: synod-rollback-562637
   namespace: "shop"
   labels:
     app.kubernetes.io/component: job
@@ -494,7 +494,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: synod-after-6effbd
+  name: synod-after-8394c4
   namespace: "shop"
   labels:
     app.kubernetes.io/component: job
