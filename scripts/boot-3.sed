@@ -3,6 +3,7 @@
 # Artifacts that 3.5 lacks.
 s:>spring-boot-flyway<:>spring-boot<:
 s:>spring-boot-jdbc<:>spring-boot-autoconfigure<:
+s:>spring-boot-jdbc-test<:>spring-boot-test-autoconfigure<:
 s:>spring-boot-starter-restclient<:>spring-boot-starter-json<:
 s:>spring-boot-starter-micrometer-metrics<:>spring-boot-starter-actuator<:
 s:>spring-boot-health<:>spring-boot-actuator<:
@@ -20,6 +21,7 @@ s/boot\.hibernate\.autoconfigure\./boot.autoconfigure.orm.jpa./
 s/boot\.http\.codec\.autoconfigure\./boot.autoconfigure.http.codec./
 s/boot\.http\.converter\.autoconfigure\./boot.autoconfigure.http./
 s/boot\.\(jackson\|jdbc\|kafka\|transaction\)\.autoconfigure\./boot.autoconfigure.\1./
+s/boot\.jdbc\.test\.autoconfigure\./boot.test.autoconfigure.jdbc./
 s/boot\.micrometer\.\(metrics\|observation\)\.autoconfigure\./boot.actuate.autoconfigure.\1./
 s/boot\.persistence\.autoconfigure\./boot.autoconfigure.domain./
 s/boot\.restclient\.autoconfigure\./boot.autoconfigure.web.client./

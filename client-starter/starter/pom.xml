@@ -147,6 +147,12 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <!-- Only Spring's TestContext framework loads what needs it. -->
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-test</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-testcontainers</artifactId>
       <optional>true</optional>

@@ -32,8 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>Before each test, other processes release what they hold, and pauses, cuts and database failures end. What the
  * application itself has published, run or locked stays. To get a new cluster, use {@code @DirtiesContext}.
  *
- * <p>Applications with different configurations have different clusters. If they share a database, the fencing tokens
- * of an older one are stale once a newer one has called a fenced method: empty {@code synod_fence} before such tests.
+ * <p>Applications with different configurations have different clusters. They may share a database.
  *
  * <p>In a slice, such as {@code @WebMvcTest}, Synod's annotations work in the beans that the slice loads.
  *

@@ -8,9 +8,11 @@ import dev.synod.spring.boot.PhasedLifecycle;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import dev.synod.spring.boot.SynodProperties;
 import dev.synod.spring.schedule.SpringScheduling;
+import dev.synod.spring.testcontext.TestedContext;
 import java.time.Clock;
 import java.time.ZoneId;
 import javax.sql.DataSource;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -40,7 +42,8 @@ class SynodTestConfiguration {
     }
 
     @Bean
-    SynodClient synodTestClient(SynodControl control) {
+    SynodClient synodTestClient(SynodControl control, BeanFactory beans) {
+        TestedContext.of(beans).ifPresent(TestedContext::noteOwnCluster);
         return control.client();
     }
 

@@ -1,29 +1,53 @@
 package dev.synod.spring.database;
 
+import dev.synod.spring.boot.DatabaseMode.Reach;
 import java.sql.SQLException;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 
-/** Which instances can share a database. */
+/** Where a database keeps its data. */
 enum DatabaseKind {
-    /** An H2 in this process's memory: no other. */
+    /** An H2 in this process's memory. */
     MEMORY,
-    /** An H2 in a file: those on this machine. */
+    /** Another product in this process's memory. It cannot keep the log. */
+    OTHER_MEMORY,
+    /** An H2 in a file. */
     FILE,
-    /** All. */
+    /** All others. */
     SERVER;
+
+    private static final Pattern H2_MEMORY = Pattern.compile("jdbc:h2:(nio)?mem(fs|lzf)?:.*|jdbc:h2:\\.");
+    private static final Pattern H2_FILE = Pattern.compile("jdbc:h2:(?!tcp:|ssl:).*");
+    private static final Pattern OTHERS_MEMORY =
+            Pattern.compile("jdbc:(hsqldb:mem:|derby:memory:|sqlite:.*(:memory:|mode=memory)).*|jdbc:(sqlite|duckdb):");
 
     /** A database that does not answer is not inside this process. */
     static DatabaseKind of(DataSource source) {
         try (var connection = source.getConnection()) {
-            var url = String.valueOf(connection.getMetaData().getURL()).toLowerCase(Locale.ROOT);
-            if (!url.startsWith("jdbc:h2:") || url.startsWith("jdbc:h2:tcp:") || url.startsWith("jdbc:h2:ssl:")) {
-                return SERVER;
-            }
-            return url.startsWith("jdbc:h2:mem") ? MEMORY : FILE;
-        } catch (SQLException away) {
+            return of(String.valueOf(connection.getMetaData().getURL()));
+        } catch (SQLException | IllegalStateException away) { // a routing DataSource may need a tenant
             return SERVER;
         }
+    }
+
+    static DatabaseKind of(String address) {
+        var url = address.toLowerCase(Locale.ROOT);
+        if (H2_MEMORY.matcher(url).matches()) {
+            return MEMORY;
+        }
+        if (OTHERS_MEMORY.matcher(url).matches()) {
+            return OTHER_MEMORY;
+        }
+        return H2_FILE.matcher(url).matches() ? FILE : SERVER;
+    }
+
+    Reach reach() {
+        return switch (this) {
+            case MEMORY, OTHER_MEMORY -> Reach.PROCESS;
+            case FILE -> Reach.MACHINE;
+            case SERVER -> Reach.NETWORK;
+        };
     }
 
     boolean isInProcess() {

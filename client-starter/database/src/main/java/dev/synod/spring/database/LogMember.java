@@ -12,6 +12,7 @@ import dev.synod.sharedlog.jdbc.JdbcLogStore;
 import dev.synod.sharedlog.jdbc.LogDatabase;
 import dev.synod.sharedlog.jdbc.UnusableDatabaseException;
 import dev.synod.spring.boot.DatabaseMode;
+import dev.synod.spring.boot.DatabaseMode.Reach;
 import dev.synod.spring.boot.InvalidSettingException;
 import dev.synod.spring.boot.PhasedLifecycle;
 import java.util.Optional;
@@ -57,20 +58,14 @@ final class LogMember extends PhasedLifecycle implements DatabaseMode, ReplicaLi
     }
 
     @Override
-    public boolean isInProcess() {
-        return kind.isInProcess();
+    public Reach reach() {
+        return kind.reach();
     }
 
     @Override
     public SynodClient connect(Supplier<SynodClient> cluster) {
         boolean hasAnswered = check();
         var next = hasEndpoints ? Optional.of(cluster.get()) : Optional.<SynodClient>empty();
-        if (kind == DatabaseKind.MEMORY) {
-            LOG.warn("Synod's database is an H2 in memory: this process has a cluster of its own, for development and"
-                    + " tests only. Set spring.datasource.url to a database that all instances share");
-        } else {
-            LOG.info("synod.client.mode is database: all instances with this database share locks, jobs and events");
-        }
         var started = ReplicaLoop.start(settings, () -> new JdbcLogStore(database), this);
         loop = Optional.of(started);
         if (hasAnswered) {

@@ -4,9 +4,10 @@ import dev.synod.client.SynodClient;
 import dev.synod.sharedlog.ReplicaSettings;
 import dev.synod.sharedlog.jdbc.LogDatabase;
 import dev.synod.sharedlog.jdbc.LogDatabase.Connector;
+import dev.synod.spring.boot.ChosenMode;
+import dev.synod.spring.boot.DatabaseMode;
 import dev.synod.spring.boot.InvalidSettingException;
 import dev.synod.spring.boot.SynodAutoConfiguration;
-import dev.synod.spring.boot.SynodConnectionDetails;
 import dev.synod.spring.boot.SynodProperties;
 import dev.synod.spring.jdbc.TableSchema;
 import java.time.Duration;
@@ -24,7 +25,6 @@ import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
-import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.ApplicationContext;
@@ -52,17 +52,18 @@ public final class SynodDatabaseAutoConfiguration {
     @ConditionalOnBean(name = STARTERS_CLIENT)
     @Lazy(false)
     @DependsOnDatabaseInitialization
-    LogMember synodLogMember(
+    DatabaseMode synodLogMember(
             @SynodDataSource ObjectProvider<DataSource> marked,
             ObjectProvider<DataSource> all,
             SynodProperties settings,
             ConfigurableApplicationContext context) {
+        if (ChosenMode.of(context) != SynodProperties.Mode.DATABASE) {
+            return WithoutLog.ofTest(context);
+        }
         var environment = context.getEnvironment();
         var binder = Binder.get(environment);
-        boolean hasEndpoints = binder.bind("synod.client.endpoints", Bindable.listOf(String.class)).isBound()
-                || context.getBeanProvider(SynodConnectionDetails.class).stream()
-                        .anyMatch(details -> !details.endpoints().equals(settings.addresses()));
-        if (hasEndpoints && !binder.bind("synod.client.mode", String.class).isBound()) {
+        boolean hasEndpoints = ChosenMode.hasEndpoints(context);
+        if (hasEndpoints && !ChosenMode.isNamed(context)) {
             throw new InvalidSettingException(
                     "synod.client.endpoints or a container names a cluster, but with"
                             + " synod-spring-boot-starter-database this instance would use its database, and share no"
@@ -74,13 +75,16 @@ public final class SynodDatabaseAutoConfiguration {
         var source = chosen.or(() -> primary).orElseThrow(() -> new InvalidSettingException(
                 "synod.client.mode is database, but the application has no DataSource, or several and no primary one",
                 "Set spring.datasource.url, or mark one DataSource with @SynodDataSource."));
+        var kind = DatabaseKind.of(source);
+        if (kind == DatabaseKind.OTHER_MEMORY) {
+            return new WithoutLog(context);
+        }
         var schema = TableSchema.of(LOG_TABLE, source, environment).name();
         var login = LogSettings.login(binder);
         var connector = chosen.isPresent() ? asItIs(source, login) : beside(source, login, schema.isPresent());
         // A renewal that gets no answer must leave time for another, over a new connection.
         var timeout = Math.clamp(settings.ttl().toMillis() / 3, SHORTEST_TIMEOUT_MILLIS, LONGEST_TIMEOUT_MILLIS);
         var where = new LogDatabase(connector, schema, Duration.ofMillis(timeout));
-        var kind = DatabaseKind.of(source);
         var log = new SynodTables(where, primary, environment, context).createAsAllowed(kind);
         var standard = context.getBeanProvider(ReplicaSettings.class).getIfAvailable(() -> ReplicaSettings.STANDARD);
         return new LogMember(log, kind, LogSettings.read(binder, standard), hasEndpoints, context::isClosed);
@@ -105,15 +109,8 @@ public final class SynodDatabaseAutoConfiguration {
     @ConditionalOnMissingBean(name = STARTERS_CLIENT)
     @Lazy(false)
     @DependsOnDatabaseInitialization
-    InitializingBean synodTablesOfTests(ObjectProvider<DataSource> all, ApplicationContext context) {
-        return () -> all.ifUnique(source -> {
-            var settings = context.getEnvironment();
-            var log = new LogDatabase(
-                    source::getConnection,
-                    TableSchema.of(LOG_TABLE, source, settings).name(),
-                    Duration.ofMillis(LONGEST_TIMEOUT_MILLIS));
-            new SynodTables(log, Optional.of(source), settings, context).createAsAllowed(DatabaseKind.of(source));
-        });
+    InitializingBean synodTablesOfTests(ApplicationContext context) {
+        return () -> SynodTables.prepareForTest(context);
     }
 
     /** What a native image needs by name. */
@@ -124,7 +121,8 @@ public final class SynodDatabaseAutoConfiguration {
             hints.resources()
                     .registerPattern("dev/synod/sharedlog/jdbc/schema-*.sql")
                     .registerPattern("dev/synod/liquibase/changelog.xml")
-                    .registerPattern("dev/synod/flyway/*/*.sql");
+                    .registerPattern("dev/synod/flyway/*/*.sql")
+                    .registerPattern("dev/synod/flyway/callback/*/*.sql");
             hints.proxies().registerJdkProxy(SynodClient.class);
             for (var type : List.of(OwnConnections.HIKARI, OwnConnections.CREDENTIALS, OwnConnections.PROVIDER)) {
                 hints.reflection().registerTypeIfPresent(loader, type);

@@ -39,6 +39,9 @@ record Branch(ConfigurableApplicationContext context) implements AutoCloseable {
     /** @param more components such as {@link Teller} */
     static Branch start(String url, List<Class<?>> more, String... settings) {
         var all = new ArrayList<>(List.of("spring.flyway.enabled=false", "spring.datasource.url=" + url));
+        if (url.startsWith("jdbc:h2:") && !url.startsWith("jdbc:h2:mem:")) {
+            all.add("synod.client.instances=one"); // the build may run in a container
+        }
         all.addAll(List.of(settings));
         return new Branch(new SpringApplicationBuilder(Application.class)
                 .sources(more.toArray(Class<?>[]::new))

@@ -14,6 +14,8 @@ import dev.synod.client.rest.RestSynodClient;
 import dev.synod.spring.database.Branch.Teller;
 import dev.synod.spring.fence.Postgres;
 import dev.synod.testreport.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import javax.sql.DataSource;
@@ -22,6 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -53,12 +57,18 @@ class DatabaseStartTest {
     }
 
     @Test
-    void anApplicationWithFlywayGetsTheTablesFromAMigration() {
+    void withFlywayTheTablesComeFromACallbackAndTheReleaseBeforeStartsAgain(@TempDir Path own) throws IOException {
         var url = Databases.postgres();
+        Files.writeString(own.resolve("V1__shop.sql"), "create table account (id int primary key);");
         var flyway = "spring.flyway.enabled=true";
+        var before = "spring.flyway.locations=filesystem:" + own;
 
-        refusal(url, flyway).contains("lacks Synod's tables", "add classpath:dev/synod/flyway/{vendor} to spring");
-        locks(url, flyway, "spring.flyway.locations=classpath:db/migration,classpath:dev/synod/flyway/{vendor}");
+        refusal(url, flyway, before).contains("lacks Synod's tables", "classpath:dev/synod/flyway/callback/{vendor}");
+        locks(url, flyway, before + ",classpath:dev/synod/flyway/callback/{vendor}");
+        Branch.start(url, List.of(), flyway, before, "synod.client.enabled=false").close();
+
+        assertThat(Databases.jdbc(url).queryForList("select script from flyway_schema_history", String.class))
+                .containsExactly("V1__shop.sql");
     }
 
     @Test
@@ -130,16 +140,38 @@ class DatabaseStartTest {
         }
     }
 
-    @Test
-    void anH2InsideTheProcessIsTreatedAsEmbeddedModeIs(CapturedOutput output, @TempDir Path directory) {
-        var memory = "jdbc:h2:mem:" + Databases.name();
+    @ParameterizedTest
+    @ValueSource(strings = {"h2", "hsqldb"})
+    void aDatabaseInMemoryIsTreatedAsEmbeddedModeIs(String product, CapturedOutput output) {
+        var memory = "jdbc:" + product + ":mem:" + Databases.name();
 
         locks(memory);
 
         assertThat(output).containsOnlyOnce("for development and tests").doesNotContain("ERROR");
-        refusal(memory, KUBERNETES).contains("an H2 inside this process on the cloud platform", "instances=one");
-        refusal(Databases.h2(directory), KUBERNETES).contains("a database that all instances share");
+        refusal(memory, KUBERNETES).contains("in this process's memory on the cloud platform", "instances=one");
         locks(memory, KUBERNETES, "synod.client.instances=one");
+    }
+
+    @Test
+    void anH2FileIsRefusedInAContainerAsOnACloudPlatform(@TempDir Path directory) {
+        var file = Databases.h2(directory);
+        var several = "synod.client.instances=several";
+        var container = Files.exists(Path.of("/.dockerenv")) ? "docker=here" : "K_REVISION=shop-1";
+
+        refusal(file, several, KUBERNETES).contains("an H2 file on the cloud platform", "all instances share");
+        refusal(file, several, container).contains("an H2 file in a container", "synod.client.instances=one");
+        locks(file, container, "synod.client.instances=one");
+    }
+
+    @Test
+    void elsewhereTheLogSaysWhoSharesAnH2File(CapturedOutput output, @TempDir Path directory) {
+        locks(
+                Databases.h2(directory),
+                "synod.client.instances=several",
+                "spring.main.cloud-platform=none",
+                "logging.level.dev.synod.spring.boot.SynodClientConfiguration=info");
+
+        assertThat(output).contains("only the instances on this machine").doesNotContain("all instances with");
     }
 
     /** The dependency may have come by accident, while other instances use the cluster. */

@@ -18,9 +18,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import liquibase.integration.spring.SpringLiquibase;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
@@ -205,6 +207,23 @@ abstract class LogStoreContract {
         var location = "classpath:dev/synod/flyway/" + DatabaseDriver.fromJdbcUrl(url).getId();
 
         flyway().locations(location).load().migrate();
+
+        hasAllTables();
+    }
+
+    @Test
+    void flywaysCallbackCreatesAllTablesAlsoInInstancesThatStartTogether() {
+        var location = "classpath:dev/synod/flyway/callback/" + DatabaseDriver.fromJdbcUrl(url).getId();
+        var settings = flyway();
+        settings.load().migrate();
+
+        for (int start = 0; start < 3; start++) {
+            Stream.generate(() -> Flyway.configure().configuration(settings).locations(location).load())
+                    .limit(4)
+                    .map(one -> CompletableFuture.runAsync(one::migrate, Thread.ofVirtual()::start))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
 
         hasAllTables();
     }

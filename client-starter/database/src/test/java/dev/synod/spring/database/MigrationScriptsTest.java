@@ -1,31 +1,28 @@
 package dev.synod.spring.database;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
+import java.security.MessageDigest;
+import java.util.HexFormat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.core.io.ClassPathResource;
 
-/** Do Flyway and Liquibase create the same tables as the starter? */
+/** Does the build join the scripts to those that the histories of Flyway and Liquibase know from release 0.2.0? */
 class MigrationScriptsTest {
 
     @ParameterizedTest
-    @CsvSource({"postgresql, postgresql", "h2, h2", "mysql, mysql", "mariadb, mysql"})
-    void aMigrationIsTheScriptsOfAllFeatures(String vendor, String ofLog) throws IOException {
-        var parts = new ArrayList<String>();
-        for (var feature : List.of("fence", "listener", "outbox")) {
-            parts.add(text("spring/" + feature + "/schema-" + vendor + ".sql"));
-        }
-        parts.add(text("sharedlog/jdbc/schema-" + ofLog + ".sql"));
+    @CsvSource({
+        "postgresql, bc9e72a6d372b1a0fd282e25cc52d4abc8560307824375c3548558bd7d888f2b",
+        "h2, 481f211caad0269d39d8c3d941cd5103329115fa4080878d6bbc829e0134b27a",
+        "mysql, dab62b5e05aae8d054b26bd82b874f1661b502ee400e701e4c73b0869e3fa3d7",
+        "mariadb, dab62b5e05aae8d054b26bd82b874f1661b502ee400e701e4c73b0869e3fa3d7"
+    })
+    void theMigrationHasItsReleasedBytes(String vendor, String released) throws Exception {
+        var migration = new ClassPathResource("dev/synod/flyway/" + vendor + "/R__synod_tables.sql");
 
-        assertThat(text("flyway/" + vendor + "/R__synod_tables.sql")).isEqualTo(String.join("\n", parts));
-    }
+        var digest = MessageDigest.getInstance("SHA-256").digest(migration.getContentAsByteArray());
 
-    private static String text(String path) throws IOException {
-        return new ClassPathResource("dev/synod/" + path).getContentAsString(UTF_8);
+        assertThat(HexFormat.of().formatHex(digest)).isEqualTo(released);
     }
 }

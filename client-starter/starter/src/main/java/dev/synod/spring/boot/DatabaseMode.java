@@ -7,8 +7,17 @@ import java.util.function.Supplier;
 /** What synod-spring-boot-starter-database gives the starter, which does not depend on it. Not for applications. */
 public interface DatabaseMode {
 
-    /** Whether the database runs inside this process, so that an instance on another machine has another one. */
-    boolean isInProcess();
+    /** Which instances can share a database. */
+    enum Reach {
+        /** It is in memory: no other. */
+        PROCESS,
+        /** It is a file: those on this machine. */
+        MACHINE,
+        /** All. */
+        NETWORK
+    }
+
+    Reach reach();
 
     /**
      * Joins the log in the database.

@@ -34,11 +34,11 @@ import dev.synod.spring.transaction.LockUse;
 import dev.synod.spring.transaction.TransactionalLocks;
 import java.net.URI;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
@@ -68,6 +68,8 @@ import tools.jackson.databind.util.RawValue;
 @ImportRuntimeHints(NativeHints.class)
 class SynodClientConfiguration {
 
+    private static final Logger LOG = LoggerFactory.getLogger(SynodClientConfiguration.class);
+
     @Bean
     @ConditionalOnMissingBean
     ClientExecutors synodClientThreads(Timers timers) {
@@ -82,33 +84,51 @@ class SynodClientConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    SynodClient synodClient(SynodProperties settings, Environment environment, DefaultListableBeanFactory beans) {
-        var loader = Objects.requireNonNullElse(beans.getBeanClassLoader(), EmbeddedEngine.class.getClassLoader());
-        BiConsumer<String, String> unshared = (cause, remedy) -> {
-            if (settings.instances() == SynodProperties.Instances.SEVERAL) {
-                EmbeddedEngine.refuseOnCloudPlatform(environment, loader, cause, remedy);
-            }
+    SynodClient synodClient(SynodProperties settings, ApplicationContext context, DefaultListableBeanFactory beans) {
+        return switch (ChosenMode.of(context)) {
+            case EMBEDDED -> embedded(context, beans);
+            case DATABASE -> inDatabase(context, () -> overRest(settings, beans));
+            case SIDECAR, DISABLED -> overRest(settings, beans);
         };
-        if (settings.mode() == Mode.EMBEDDED) {
-            unshared.accept(
-                    "synod.client.mode is embedded",
-                    "Run a Synod cluster, set synod.client.endpoints, and remove synod.client.mode.");
-            return EmbeddedEngine.connect(loader, beans);
+    }
+
+    private static SynodClient embedded(ApplicationContext context, DefaultListableBeanFactory beans) {
+        Replicas.refuseOnCloudPlatform(
+                context,
+                "synod.client.mode is embedded",
+                "Run a Synod cluster, set synod.client.endpoints, and remove synod.client.mode.");
+        var client = EmbeddedEngine.connect(beans);
+        if (ChosenMode.isNamed(context)) {
+            LOG.warn("synod.client.mode is embedded: this process has a cluster of its own, in memory, for development"
+                    + " and tests only");
+        } else {
+            LOG.info("this test context has a Synod cluster of its own, in memory. synod.client.mode names another");
         }
-        if (settings.mode() == Mode.DATABASE) {
-            var database = beans.getBeanProvider(DatabaseMode.class).getIfAvailable(() -> {
-                throw new InvalidSettingException(
-                        "synod.client.mode is database, but the starter for that is missing",
-                        "Add the dependency dev.synod:synod-spring-boot-starter-database, which needs Java 21.");
-            });
-            if (database.isInProcess()) {
-                unshared.accept(
-                        "Synod's database is an H2 inside this process",
-                        "Set spring.datasource.url to a database that all instances share.");
+        return client;
+    }
+
+    private static SynodClient inDatabase(ApplicationContext context, Supplier<SynodClient> cluster) {
+        var database = context.getBeanProvider(DatabaseMode.class).getIfAvailable(() -> {
+            throw new InvalidSettingException(
+                    "synod.client.mode is database, but the starter for that is missing",
+                    "Add the dependency dev.synod:synod-spring-boot-starter-database, which needs Java 21.");
+        });
+        var remedy = "Set spring.datasource.url to a database that all instances share.";
+        switch (database.reach()) {
+            case PROCESS -> {
+                Replicas.refuseOnCloudPlatform(context, "Synod's database is in this process's memory", remedy);
+                LOG.warn("Synod's database is in memory: this process has a cluster of its own, for development and"
+                        + " tests only. {}", remedy);
             }
-            return database.connect(() -> overRest(settings, beans));
+            case MACHINE -> {
+                Replicas.refuseInContainer(context, "Synod's database is an H2 file", remedy);
+                LOG.info("Synod's database is an H2 file: only the instances on this machine that open the same file"
+                        + " share locks, jobs and events");
+            }
+            case NETWORK -> LOG.info(
+                    "synod.client.mode is database: all instances with this database share locks, jobs and events");
         }
-        return overRest(settings, beans);
+        return database.connect(cluster);
     }
 
     private static SynodClient overRest(SynodProperties settings, BeanFactory beans) {
@@ -162,7 +182,7 @@ class SynodClientConfiguration {
             SessionKeeper keeper,
             ConfigurableApplicationContext context) {
         Supplier<List<URI>> endpoints = () -> context.getBean(SynodConnectionDetails.class).endpoints();
-        boolean isInDatabase = settings.mode() == Mode.DATABASE;
+        boolean isInDatabase = ChosenMode.of(context) == Mode.DATABASE;
         var timers = context.getBean(Timers.class);
         var absence = isInDatabase
                 ? new MissingSessionLogger(keeper, timers, () -> "the database", "")

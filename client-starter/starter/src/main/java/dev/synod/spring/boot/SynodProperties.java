@@ -21,6 +21,7 @@ import org.springframework.core.env.Environment;
  * Settings of the Synod client.
  *
  * @param mode Where the cluster runs. If not set: database with synod-spring-boot-starter-database, otherwise sidecar.
+ *     A test that names no endpoints gets embedded, if that module is there.
  * @param endpoints Nodes of one cluster, as URLs or as host:port, which means https if there is an ssl-bundle.
  *     Requests go to the first. If one does not answer, they go to the next, and stay there.
  * @param process Name of this instance in sessions. If not set: spring.application.name, the host name
@@ -45,7 +46,7 @@ import org.springframework.core.env.Environment;
  * @param sharedNames Jobs, elections and ShedLock names that other applications may use too; * stands for any text.
  *     Otherwise the application that comes second is refused.
  * @param instances How many instances of this application may run at once. It matters only in embedded mode, and with
- *     an H2 database inside the process.
+ *     a database in memory or in an H2 file.
  */
 @ConfigurationProperties("synod.client")
 public record SynodProperties(
@@ -195,7 +196,7 @@ public record SynodProperties(
     public enum Instances {
         /** Never two, not even during a deployment. */
         ONE,
-        /** Any number, so embedded mode does not start on a cloud platform. */
+        /** Any number, so these do not start on a cloud platform, nor an H2 file in a container. */
         SEVERAL
     }
 

@@ -294,7 +294,8 @@ public final class FenceGuard {
         return new FenceGuard(database).dataSource.equals(dataSource);
     }
 
-    Table table() {
+    /** Its table. Not for applications. */
+    public Table table() {
         return table;
     }
 

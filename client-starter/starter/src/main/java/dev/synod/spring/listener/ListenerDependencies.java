@@ -17,6 +17,7 @@ import java.util.function.Supplier;
  * @param cluster where the cluster began that has answered last
  * @param store the application's own store of cursors; empty if they are only in the cluster
  * @param formerStore the database that may have them from before a switch to the cluster
+ * @param isStoreCleaned whether a test may empty the store at any time, which then asks for no repetition
  */
 record ListenerDependencies(
         Elections elections,
@@ -28,7 +29,8 @@ record ListenerDependencies(
         Optional<CausalCursor> store,
         Optional<CausalCursor> formerStore,
         SynodListenerProperties settings,
-        Deliveries deliveries) {
+        Deliveries deliveries,
+        boolean isStoreCleaned) {
 
     Cursor.Store place() {
         return store.isPresent() ? Cursor.Store.database : Cursor.Store.cluster;

@@ -68,6 +68,7 @@ final class ReaderCursor {
         if (kept.isEmpty()) {
             // If the store had the cursor once, it has been emptied, and lacks the work of all events.
             boolean repeats = listener.from() == From.EARLIEST
+                    && !dependencies.isStoreCleaned()
                     && isIn(Cursor.Store.database, cursor)
                     && cursor.pending().isEmpty();
             long start = repeats ? Math.min(cursor.sequence(), bounds().earliest()) : cursor.sequence();
@@ -125,6 +126,8 @@ final class ReaderCursor {
     /** Runs the work for an event, and moves the cursor from {@code after} past it. */
     void move(long after, long sequence, Runnable work) {
         cluster.beforeWork(this::flush);
+        store.filter(own -> dependencies.isStoreCleaned() && own.take(reader).isEmpty())
+                .ifPresent(own -> own.begin(reader, after));
         var step = new CausalCursor.Step(after, sequence);
         store.ifPresentOrElse(own -> own.move(reader, step, listener.method().declared(), work), work);
         cluster.passed(sequence);

@@ -10,6 +10,7 @@ import dev.synod.spring.boot.SynodAutoConfiguration;
 import dev.synod.spring.boot.SynodProperties;
 import dev.synod.spring.jdbc.TableInitializer;
 import dev.synod.spring.jdbc.TableSet;
+import dev.synod.spring.testcontext.TestedContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -88,7 +89,8 @@ public final class SynodListenerAutoConfiguration {
                 store,
                 former.findFirst().flatMap(FormerStore::open),
                 beans.getBean(SynodListenerProperties.class),
-                beans.getBeanProvider(Deliveries.class).getIfAvailable(() -> (reader, event, call) -> call.run()));
+                beans.getBeanProvider(Deliveries.class).getIfAvailable(() -> (reader, event, call) -> call.run()),
+                TestedContext.of(beans).filter(TestedContext::hasOwnCluster).isPresent());
     }
 
     /** Where the cursors were before a switch to the cluster. */

@@ -9,6 +9,8 @@ import dev.synod.client.Events;
 import dev.synod.client.Locks;
 import dev.synod.client.Runs;
 import dev.synod.client.SynodSession;
+import dev.synod.client.SynodSession.State;
+import dev.synod.client.SynodSession.Tenure;
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.observability.SynodActuatorAutoConfiguration;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.health.contributor.Health;
@@ -110,8 +112,11 @@ class SynodAutoConfigurationTest {
                 throw new UnsupportedClassVersionError(name);
             }
         };
+        var beans = new DefaultListableBeanFactory();
+        beans.setBeanClassLoader(olderJava);
 
-        assertThatThrownBy(() -> EmbeddedEngine.connect(olderJava, new DefaultSingletonBeanRegistry()))
+        assertThat(EmbeddedEngine.isPresent(olderJava)).isFalse();
+        assertThatThrownBy(() -> EmbeddedEngine.connect(beans))
                 .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContaining("needs Java 21, but this is Java " + Runtime.version().feature());
     }

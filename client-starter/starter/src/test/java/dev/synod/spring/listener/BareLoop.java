@@ -42,7 +42,8 @@ record BareLoop(Events events, CausalCursor store, Deliveries deliveries) {
                     Optional.of(store),
                     Optional.empty(),
                     new SynodListenerProperties(Place.DATABASE, Duration.ZERO, SECOND, SECOND, 0),
-                    deliveries);
+                    deliveries,
+                    false);
             var first = new FirstCursor(listener, List.of(listener), dependencies);
             new ListenerLoop(listener, lead, first, new AtomicLong(), dependencies).run();
         }

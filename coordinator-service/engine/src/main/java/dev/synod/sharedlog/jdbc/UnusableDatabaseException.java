@@ -8,6 +8,11 @@ import org.jspecify.annotations.Nullable;
 /** Thrown if a database answers, but cannot keep the log until somebody changes it. */
 public final class UnusableDatabaseException extends IllegalStateException {
 
+    /** The remedy for missing tables. */
+    public static final String CREATE_TABLES = "Start an application with synod.client.database.initialize=always, or"
+            + " add classpath:dev/synod/flyway/callback/{vendor} to spring.flyway.locations, or include"
+            + " dev/synod/liquibase/changelog.xml in your Liquibase changelog.";
+
     private static final long serialVersionUID = 1L;
 
     /** PostgreSQL's states for a table, a function and a schema; then those of the standard and of H2. */
@@ -70,9 +75,7 @@ public final class UnusableDatabaseException extends IllegalStateException {
         if (MISSING.contains(state)) {
             return Optional.of(new UnusableDatabaseException(
                     "the database lacks Synod's tables (" + said(failure) + ")",
-                    "Start an application with synod.client.database.initialize=always, or add"
-                            + " classpath:dev/synod/flyway/{vendor} to spring.flyway.locations, or include"
-                            + " dev/synod/liquibase/changelog.xml in your Liquibase changelog.",
+                    CREATE_TABLES,
                     true,
                     failure));
         }

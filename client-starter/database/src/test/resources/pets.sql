@@ -1,0 +1,3 @@
+--liquibase formatted sql
+--changeset clinic:pets
+create table pet (name varchar(20));
