@@ -48,8 +48,8 @@ import org.springframework.core.annotation.AliasFor;
  * connections, while the holder waits for one. That lasts until {@link #waitAtMost}, as does a deadlock between this
  * lock and a row.
  *
- * <p>If a listener calls the method after a commit, give the method {@code Propagation.REQUIRES_NEW}. Otherwise it
- * joins the finished transaction, and its writes may commit after the lock is released, or never.
+ * <p>If a listener calls the method after a commit, give the method {@code Propagation.REQUIRES_NEW}. One that would
+ * write to the finished transaction fails before it begins, and one without {@code @Transactional} runs outside it.
  *
  * <p>A transaction under a lock that is known to be lost is rolled back. But a holder may pause after that check, and
  * commit when another instance already has the lock. {@link Fenced} rejects such a write to the database. Other systems

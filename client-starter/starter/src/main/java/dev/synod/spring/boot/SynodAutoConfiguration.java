@@ -6,10 +6,12 @@ import dev.synod.client.Locks;
 import dev.synod.client.Runs;
 import dev.synod.client.SynodSession;
 import dev.synod.client.Timers;
+import dev.synod.spring.DistributedLock;
 import dev.synod.spring.Jobs;
 import dev.synod.spring.advisor.LifecycleAdvisor;
 import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.aop.AnnotationTexts;
+import dev.synod.spring.aop.BeanMethods;
 import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.aop.JobCommitAdvisor;
 import dev.synod.spring.aop.ReactiveTransactionAdvisors;
@@ -22,6 +24,8 @@ import dev.synod.spring.json.ApplicationJson;
 import dev.synod.spring.schedule.SpringScheduling;
 import dev.synod.spring.transaction.CommitGuard;
 import dev.synod.spring.transaction.EarlierReads;
+import dev.synod.spring.transaction.FinishedTransactionInterceptor;
+import dev.synod.spring.transaction.ThreadTransaction;
 import java.time.Clock;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -148,6 +152,22 @@ public final class SynodAutoConfiguration {
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
         static DefaultPointcutAdvisor synodRefreshAdvisor() {
             return RefreshAdvisor.create();
+        }
+
+        /** At the same order as the transaction's advisor and defined later, so that it is inside. */
+        @Bean
+        @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+        @ConditionalOnClass(name = "org.springframework.transaction.ConfigurableTransactionManager")
+        static DefaultPointcutAdvisor synodFinishedTransactionAdvisor() {
+            return new DefaultPointcutAdvisor(
+                    BeanMethods.with(DistributedLock.class), new FinishedTransactionInterceptor());
+        }
+
+        @Bean
+        @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+        @ConditionalOnClass(name = "org.springframework.transaction.ConfigurableTransactionManager")
+        static SmartInitializingSingleton synodThreadTransactions(ConfigurableListableBeanFactory beans) {
+            return ThreadTransaction.forManagersIn(beans);
         }
 
         @Bean

@@ -124,12 +124,9 @@ public final class CommitGuard {
                             || isOfEntities(manager.getSuperclass()));
         }
 
-        /** Copies the manager's listeners, which the application may have given as a list that cannot grow. */
         private void addTo(ConfigurableTransactionManager manager) {
             if (manager instanceof PlatformTransactionManager) {
-                var listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
-                listeners.add(this);
-                manager.setTransactionExecutionListeners(listeners);
+                ThreadTransaction.addListener(manager, this);
             }
         }
 

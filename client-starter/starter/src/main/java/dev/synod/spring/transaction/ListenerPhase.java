@@ -39,6 +39,17 @@ public final class ListenerPhase {
                 && frame.getMethodName().equals("invokeAfterCompletion"));
     }
 
+    /** Whether the transaction that the thread is ending has been committed or rolled back. */
+    static boolean isAfterEnd() {
+        return STACK.walk(frames -> frames
+                .filter(frame -> frame.getDeclaringClass() == AbstractPlatformTransactionManager.class)
+                .map(StackFrame::getMethodName)
+                .filter(method -> method.startsWith("triggerAfter") || method.startsWith("process"))
+                .findFirst()
+                .filter(method -> method.startsWith("triggerAfter"))
+                .isPresent());
+    }
+
     /** The listeners of a suspended transaction are not in Spring's list. */
     private static boolean isOfCurrentListener(StackFrame frame) {
         return TransactionSynchronization.class.isAssignableFrom(frame.getDeclaringClass()) // a name costs more

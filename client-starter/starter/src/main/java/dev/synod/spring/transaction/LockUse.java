@@ -157,16 +157,18 @@ public final class LockUse implements HeldLock {
         }
     }
 
-    /** Releases it when this thread's transaction has ended, or now if there is none. */
+    /** Releases it when all transactions have ended to which this thread can write, or now if there is none. */
     @Override
     public void close() {
-        if (!TransactionEnd.isPending()) {
+        var afterOuter = TransactionEnd.afterOuter();
+        if (afterOuter.isEmpty() && !TransactionEnd.isPending()) {
             release();
         } else if (isClosed.compareAndSet(false, true)) {
             thread.removeLastOccurrence(this);
             var kept = new LockUse(name, hold, true);
             kept.guardsCommits = guardsCommits;
-            TransactionEnd.afterCompletion(status -> kept.release());
+            afterOuter.ifPresentOrElse(
+                    end -> end.execute(kept::release), () -> TransactionEnd.afterCompletion(status -> kept.release()));
         }
     }
 

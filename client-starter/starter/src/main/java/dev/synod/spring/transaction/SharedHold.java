@@ -121,6 +121,11 @@ final class SharedHold {
         return true;
     }
 
+    /** Adds a user that only delays the release. Another one must have the hold now. */
+    synchronized void keep() {
+        users++;
+    }
+
     /** Notes that one user need not wait for the release. It happens in the background if that holds for all. */
     synchronized void allowBackground() {
         awaiting--;

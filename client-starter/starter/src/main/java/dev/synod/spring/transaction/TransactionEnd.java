@@ -1,7 +1,9 @@
 package dev.synod.spring.transaction;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -121,6 +123,14 @@ public final class TransactionEnd {
         LOG.warn("PostgreSQL has rolled a transaction back, because a statement failed and its exception was"
                 + " caught. Its tasks do not count as done, and its events are not published: {}. Avoid the error,"
                 + " for example with 'on conflict do nothing', or roll back to a savepoint", events);
+    }
+
+    /**
+     * Runs tasks when the transactions of other databases around the current one have ended. Empty if the thread can
+     * write to none.
+     */
+    static Optional<Executor> afterOuter() {
+        return HAS_TRANSACTIONS ? ThreadTransaction.afterOutermost() : Optional.empty();
     }
 
     /** The end of this thread's transaction, for work that ends in other threads. Complete if none is pending. */

@@ -200,6 +200,10 @@ public final class TransactionalLocks implements Locks {
         var hold = parts.size() == 1
                 ? parts.get(0)
                 : new SharedHold(cluster, new JoinedHolds(name, parts), names, options, released -> {});
+        if (isOfCall && options.mode() != Mode.PERMIT && TransactionEnd.afterOuter().isPresent()) {
+            hold.keep(); // the call's own use ends with the newest transaction
+            new LockUse(name, hold, true).close();
+        }
         LockingRequest.note();
         var use = new LockUse(name, hold, isOfCall);
         if (!isOfCall) {

@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aot.hint.FieldHint;
 import org.springframework.aot.hint.RuntimeHints;
-import org.springframework.aot.hint.TypeHint;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.context.annotation.Bean;
@@ -121,10 +120,8 @@ class NativeHintsTest {
     }
 
     private static List<String> hintedFields(Class<?> type) {
-        return Stream.ofNullable(HINTS.reflection().getTypeHint(type))
-                .flatMap(TypeHint::fields)
-                .map(FieldHint::getName)
-                .toList();
+        var hint = HINTS.reflection().getTypeHint(type);
+        return hint == null ? List.of() : hint.fields().map(FieldHint::getName).toList();
     }
 
     private static List<String> files(Path folder, String ending) throws IOException {
