@@ -209,11 +209,11 @@ abstract class RefreshContract {
 
     @Test
     void anotherLockInsideSuchAMethodKeepsTheVersions() {
-        assertThatThrownBy(() -> teller.withNewVersions(() -> {
+        assertThatThrownBy(() -> inTransaction(() -> teller.withNewVersions(() -> {
             account();
             raiseVersionElsewhere();
             teller.lockedOtherwise(() -> account().balance = -1);
-        })).isInstanceOf(OptimisticLockingFailureException.class);
+        }))).isInstanceOf(OptimisticLockingFailureException.class);
     }
 
     @Test
