@@ -10,6 +10,7 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.name.ConsumerName;
 import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.SessionId;
@@ -163,9 +164,14 @@ class ProblemsTest {
         assertThat(codes(problems())).containsExactly("little-room-for-events");
     }
 
+    /** The topic has a cursor that holds nothing, so only its newest event must stay. */
     private Answer<Outcome> publishLarge(SessionId session, int topic) {
         var draft = new EventDraft("t", Optional.empty(), new EventContent.Json(new byte[250_000]), List.of());
-        return submit(new Command.Publish(session, new TopicName("t" + topic), List.of(draft), Optional.empty()));
+        var name = new TopicName("t" + topic);
+        var read = new Command.PutCursor(name, new ConsumerName("reader"), 0, Command.Rewind.IGNORED);
+        submit(new Command.SetCursor(
+                read, Optional.of(false), Optional.empty(), Optional.empty(), Optional.empty()));
+        return submit(new Command.Publish(session, name, List.of(draft), Optional.empty()));
     }
 
     private Answer<Outcome> submit(Command command) {

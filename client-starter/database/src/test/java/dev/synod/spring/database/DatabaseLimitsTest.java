@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.api.event.CursorRequest;
 import dev.synod.client.Events;
 import dev.synod.client.Events.Publication;
+import dev.synod.client.SynodClient;
 import dev.synod.client.SynodException;
 import dev.synod.sharedlog.ReplicaSettings;
 import java.sql.SQLException;
@@ -70,7 +72,12 @@ class DatabaseLimitsTest {
         try (var branch = Branch.start(url, List.of())) {
             var events = branch.bean(Events.class);
 
-            assertThatThrownBy(() -> IntStream.range(0, 100).forEach(topic -> events.publish("t" + topic, large)))
+            assertThatThrownBy(() -> IntStream.range(0, 100).mapToObj(number -> "t" + number).forEach(topic -> {
+                var read = new CursorRequest(
+                        Optional.of(events.publish(topic, large).sequence()),
+                        Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+                branch.bean(SynodClient.class).putCursor(topic, "reader", read, false); // else it would give way
+            }))
                     .isInstanceOf(SynodException.Refused.class)
                     .hasMessageContainingAll("may fill it to " + (8 << 20) + " bytes", "free memory");
         }
