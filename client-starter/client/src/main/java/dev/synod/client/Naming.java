@@ -40,7 +40,8 @@ public record Naming(Optional<String> application, Optional<String> namespace, L
         return written.startsWith(LISTENER) ? written : prefix() + written;
     }
 
-    boolean isShared(String name) {
+    /** Whether other applications may use this name too. */
+    public boolean isShared(String name) {
         return shared.stream().anyMatch(pattern -> matches(pattern, name));
     }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.synod.client.Events;
 import dev.synod.client.LockUnavailableException;
-import dev.synod.client.SynodException;
 import dev.synod.spring.CausalEvent;
 import dev.synod.spring.DistributedLock;
 import dev.synod.spring.Jobs;
@@ -24,6 +23,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -77,18 +77,17 @@ class CallersTransactionTest {
                 .endsWith(tuple("before", "succeeded"), tuple("undone", "failed"), tuple("after", "succeeded"));
     }
 
-    /** The failure shows that the stage, and so its lock, waits for the event. The next holder's cannot overtake it. */
+    /** The stage, and so its lock, waits until the event is in the outbox. The next holder's cannot overtake it. */
     @Test
-    void aStageThatCompletesAfterTheCommitWaitsForItsEvent(@Autowired Books books) {
+    void aStageThatCompletesAfterTheCommitWaitsForItsEvent(@Autowired Books books, @Autowired JdbcTemplate jdbc) {
         var work = new CompletableFuture<String>();
         var booked = transaction.execute(status -> books.book(work));
 
         synod.cutOff();
         work.complete("entry");
 
-        assertThat(booked).failsWithin(Duration.ofSeconds(20))
-                .withThrowableThat()
-                .withCauseInstanceOf(SynodException.Unavailable.class);
+        assertThat(booked).succeedsWithin(Duration.ofSeconds(20));
+        assertThat(jdbc.update("delete from synod_outbox where events like '%entry%'")).isOne();
     }
 
     static class Books {

@@ -28,10 +28,11 @@ import org.springframework.aot.hint.annotation.Reflective;
  * publisher. Of Kotlin's {@code Result}, only the value of a success is published. The key is computed as soon as the
  * value is there.
  *
- * <p>Without a transaction, the event is published when the method has returned. In one that is read-only, or of JTA,
- * R2DBC or MongoDB, it is published after the commit.
+ * <p>Without a transaction, the event is committed to the outbox when the method has returned. A read-only transaction
+ * publishes it after its end. One of JTA, R2DBC or MongoDB has no outbox, so the call fails before it begins, with an
+ * {@link IllegalStateException}. With {@code synod.client.outbox.enabled=false}, all publish after their commit.
  *
- * <p>It does not protect those events, which have no outbox: they are lost if the instance dies. If publishing fails,
+ * <p>It does not protect events that have no outbox: they are lost if the instance dies. If publishing fails,
  * the caller gets the {@link SynodException}, and the work is not undone. A reactive transaction only logs that.
  * Once publishing has begun, a cancellation or an interrupt does not stop it. A publisher that is cancelled after its
  * work and before the request has no event, so put this annotation and {@code @Transactional} on one method.

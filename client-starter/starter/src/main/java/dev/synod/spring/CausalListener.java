@@ -28,13 +28,15 @@ import org.springframework.aot.hint.annotation.Reflective;
  * <p>If the method throws, it is called again with the same event, and later events wait, until it succeeds or
  * has used its {@link #attempts}.
  *
- * <p>With {@code synod.client.listener.cursor=database}, the method and the cursor share one transaction, so its
- * writes to that database happen exactly once. With {@code cluster}, an event is delivered again if the instance dies
- * or loses its lead after the call and before the cursor has moved. The calls of up to
- * 100 ms share one move ({@code synod.client.listener.commit-interval}).
+ * <p>A {@code @Transactional} method and its cursor share one transaction if the table {@code synod_cursor} exists, so
+ * its writes to that database happen exactly once. That does not apply if the transaction may need a tenant, is
+ * read-only, or names a manager, a propagation or a timeout. Otherwise the cursor is in the cluster, and an event is
+ * delivered again if the instance dies or loses its lead after the call and before the cursor has moved. The calls of
+ * up to 100 ms share one move ({@code synod.client.listener.commit-interval}).
  *
- * <p>The shared transaction is {@code REPEATABLE_READ} or {@code SERIALIZABLE} if the method's {@code @Transactional}
- * says so and names no manager. Its timeout does not apply. Serializable listeners may conflict with each other, which
+ * <p>With {@code synod.client.listener.cursor=database}, all listeners share a transaction with their cursors. It has
+ * the isolation of the method's {@code @Transactional}, unless that is {@code READ_UNCOMMITTED} or names a manager.
+ * Its timeout does not apply. Serializable listeners may conflict with each other, which
  * repeats a call. With {@code REQUIRES_NEW}, the method commits without the cursor, so its writes may happen twice.
  *
  * <p>It does not protect against repeated effects outside that database, such as an e-mail that is sent twice. The

@@ -47,13 +47,17 @@ public final class AnnotatedCalls {
         return contender("permit", methods -> Work.of((thread, key) -> methods.limited()));
     }
 
+    /** Without the outbox, as the client's own call. */
     public Contender writes(int bytes) {
         var text = "x".repeat(bytes);
-        return contender("event of " + bytes + " bytes", methods -> Work.of((thread, key) -> methods.published(text)));
+        return contender(
+                "event of " + bytes + " bytes",
+                methods -> Work.of((thread, key) -> methods.published(text)),
+                "synod.client.outbox.enabled=false");
     }
 
-    private Contender contender(String feature, Function<Methods, Work> work) {
+    private Contender contender(String feature, Function<Methods, Work> work, String... settings) {
         return new Contender(Contender.SYNOD, deployment.of("annotation, " + feature),
-                () -> work.apply(applications.withSynod(Methods.class, deployment).getBean(Methods.class)));
+                () -> work.apply(applications.withSynod(Methods.class, deployment, settings).getBean(Methods.class)));
     }
 }

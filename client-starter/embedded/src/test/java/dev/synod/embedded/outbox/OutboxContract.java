@@ -47,10 +47,6 @@ abstract class OutboxContract {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int CONNECTIONS = 3;
 
-    private static final Shop.Link AWAY = (topic, batch, request) -> {
-        throw new SynodException.Unavailable("no quorum");
-    };
-
     private EmbeddedCluster cluster;
     private Shop one;
     private Shop other;
@@ -158,7 +154,7 @@ abstract class OutboxContract {
         nested.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
         var own = one.transaction();
         own.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-        one.link = AWAY;
+        one.link = Shop.AWAY;
 
         one.transaction().executeWithoutResult(status -> {
             one.orders().placeLater(topic, "stage").join();
@@ -197,7 +193,7 @@ abstract class OutboxContract {
         var third = new Publication("cause", Optional.empty(), 1);
         var cause = CausalContextHolder.with(CausalContextHolder.current(), () -> {
             var known = one.context.getBean(Events.class).publish("causes", third);
-            one.link = AWAY;
+            one.link = Shop.AWAY;
             one.orders().place(topic, "first");
             return known;
         });
@@ -338,6 +334,22 @@ abstract class OutboxContract {
         Stream.of(one, other).forEach(shop -> shop.context.getBean(Events.class).publish(topic, publication, "7"));
 
         assertThat(stored()).containsExactly("a");
+    }
+
+    @Test
+    void withoutATransactionTheEventWaitsInTheOutboxToo() {
+        one.orders().report(topic, "at once");
+        assertThat(stored()).containsExactly("at once");
+        one.link = Shop.AWAY;
+
+        one.orders().report(topic, "later");
+        one.orders().placeLater(topic, "of a stage").join();
+        one.orders().placeOnSubscription(topic, "of a publisher").block();
+
+        assertThat(stored()).hasSize(1);
+        one.link = Shop.DIRECT;
+        awaitEmptyOutbox();
+        assertThat(stored()).containsExactly("at once", "later", "of a stage", "of a publisher");
     }
 
     @Test

@@ -41,6 +41,10 @@ import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -107,6 +111,87 @@ class OutboxSetupTest {
             assertThat(shop.jdbc().queryForObject("select version from purchase", Integer.class)).isEqualTo(1);
             assertThat(stored()).hasSize(1);
         }
+    }
+
+    @Test
+    void withoutATransactionAThreadThatHasTheOnlyConnectionUsesItAndWritesNoEntity() {
+        var small = "spring.datasource.hikari.maximum-pool-size=1";
+        try (var shop = new Shop(cluster, List.of(WithJpa.class), JPA, small)) {
+            shop.link = Shop.AWAY;
+            var factory = shop.context.getBean(EntityManagerFactory.class);
+            var purchase = new Purchase();
+            try (var open = factory.createEntityManager()) {
+                TransactionSynchronizationManager.bindResource(factory, new EntityManagerHolder(open));
+                shop.transaction().executeWithoutResult(status -> open.persist(purchase));
+                purchase.state = "only shown";
+                shop.orders().report("orders", "in view");
+            } finally {
+                TransactionSynchronizationManager.unbindResource(factory);
+            }
+            shop.transaction().executeWithoutResult(status -> TransactionSynchronizationManager.registerSynchronization(
+                    new TransactionSynchronization() {
+                        @Override
+                        public void afterCompletion(int status) {
+                            shop.orders().report("orders", "after the end");
+                        }
+                    }));
+
+            assertThat(shop.rows()).isEqualTo(2);
+            assertThat(shop.jdbc().queryForObject("select state from purchase", String.class)).isEqualTo("placed");
+        }
+    }
+
+    @Test
+    void theCallerWaitsForItsEventAlsoIfHibernateReleasesTheConnectionAtTheCommit() {
+        var early = "spring.jpa.properties.hibernate.connection.handling_mode="
+                + "DELAYED_ACQUISITION_AND_RELEASE_AFTER_TRANSACTION";
+        try (var shop = new Shop(cluster, List.of(WithJpa.class), JPA, early)) {
+            for (int order = 1; order <= 10; order++) {
+                shop.orders().place("orders", order);
+
+                assertThat(stored()).hasSize(order);
+            }
+        }
+    }
+
+    @Test
+    void aTransactionOfAnotherKindIsRefusedUnlessTheLossIsAccepted() {
+        var other = new TransactionTemplate(new WithoutJdbc());
+        try (var shop = new Shop(cluster, List.of())) {
+            List<Runnable> calls = List.of(
+                    () -> shop.orders().report("orders", "lost"),
+                    () -> shop.orders().placeLater("orders", "lost").join(),
+                    () -> shop.orders().placeOnSubscription("orders", "lost").block());
+
+            calls.forEach(call -> assertThatIllegalStateException()
+                    .isThrownBy(() -> other.executeWithoutResult(status -> call.run()))
+                    .withMessageContaining("synod.client.outbox.enabled=false"));
+        }
+        try (var shop = new Shop(cluster, List.of(), "synod.client.outbox.enabled=false")) {
+            other.executeWithoutResult(status -> shop.orders().report("orders", "from memory"));
+        }
+
+        assertThat(stored()).containsExactly("from memory");
+    }
+
+    /** As the managers of JTA and MongoDB, it binds no connection. */
+    static class WithoutJdbc extends AbstractPlatformTransactionManager {
+
+        private static final long serialVersionUID = 1;
+
+        @Override
+        protected Object doGetTransaction() {
+            return this;
+        }
+
+        @Override
+        protected void doBegin(Object transaction, TransactionDefinition definition) {}
+
+        @Override
+        protected void doCommit(DefaultTransactionStatus status) {}
+
+        @Override
+        protected void doRollback(DefaultTransactionStatus status) {}
     }
 
     @Test

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.synod.api.event.BatchRequest;
 import dev.synod.client.SynodClient;
+import dev.synod.client.SynodException;
 import dev.synod.embedded.EmbeddedCluster;
 import dev.synod.embedded.EmbeddedSynodClient;
 import dev.synod.spring.CausalEvent;
@@ -15,9 +16,11 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
@@ -39,6 +42,10 @@ final class Shop implements AutoCloseable {
 
     static final Link DIRECT = (topic, batch, request) -> request.get();
 
+    static final Link AWAY = (topic, batch, request) -> {
+        throw new SynodException.Unavailable("no quorum");
+    };
+
     final EmbeddedSynodClient client;
     final ConfigurableApplicationContext context;
     volatile Link link = DIRECT;
@@ -48,8 +55,12 @@ final class Shop implements AutoCloseable {
         Object pass(String topic, BatchRequest batch, Supplier<Object> request);
     }
 
-    /** Its callers wait for as long as a busy machine needs, and its relay sweeps only at the start. */
     Shop(EmbeddedCluster cluster, List<Class<?>> more, String... settings) {
+        this(cluster, more, Map.of(), settings);
+    }
+
+    /** Its callers wait for as long as a busy machine needs, and its relay sweeps only at the start. */
+    Shop(EmbeddedCluster cluster, List<Class<?>> more, Map<String, ?> beans, String... settings) {
         client = cluster.connect();
         var all = new ArrayList<>(List.of(
                 "spring.main.banner-mode=off",
@@ -65,7 +76,14 @@ final class Shop implements AutoCloseable {
                 .web(WebApplicationType.NONE)
                 .properties(all.toArray(String[]::new))
                 .initializers((GenericApplicationContext it) -> it.registerBean(SynodClient.class, this::linked))
+                .initializers((GenericApplicationContext it) -> beans.forEach((name, bean) -> add(name, bean, it)))
                 .run();
+    }
+
+    private static void add(String name, Object bean, GenericApplicationContext context) {
+        var definition = new RootBeanDefinition(bean.getClass());
+        definition.setInstanceSupplier(() -> bean);
+        context.registerBeanDefinition(name, definition);
     }
 
     private SynodClient linked() {

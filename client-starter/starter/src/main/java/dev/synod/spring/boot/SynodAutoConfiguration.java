@@ -49,6 +49,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Configures Synod's annotations, and when the process takes part in elections and runs. */
@@ -92,7 +93,9 @@ public final class SynodAutoConfiguration {
         /** Asked for by the first {@code @CausalEvent}, which stops the start if nothing can write its data. */
         private static OutboxPort outbox(BeanFactory beans) {
             ApplicationJson.in(beans);
-            return beans.getBeanProvider(OutboxPort.class).getIfAvailable(() -> OutboxPort.NONE);
+            boolean isEnabled = beans.getBean(Environment.class).getProperty(OutboxPort.ENABLED, Boolean.class, true);
+            return beans.getBeanProvider(OutboxPort.class)
+                    .getIfAvailable(() -> isEnabled ? OutboxPort.NONE : OutboxPort.DISABLED);
         }
 
         @Bean

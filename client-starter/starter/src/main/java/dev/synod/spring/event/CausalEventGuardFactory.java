@@ -101,6 +101,9 @@ public final class CausalEventGuardFactory implements MethodGuardFactory {
         public @Nullable Object call(MethodInvocation invocation) throws Throwable {
             // An invalid topic fails here, before the method has done anything.
             var call = publishing.begin(invocation.getArguments());
+            if (end.returned() != ReturnKind.PUBLISHER) { // the transaction of a publisher is that of its subscriber
+                call.requireOutbox();
+            }
             var result = invocation.proceed();
             if (result == null) {
                 return null;

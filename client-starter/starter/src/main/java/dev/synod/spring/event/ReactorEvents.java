@@ -25,7 +25,8 @@ final class ReactorEvents {
         return results.of(Flux.deferContextual(context -> {
             var transaction = CallerTransaction.of(context);
             var commits = InnerCommits.around(context);
-            return results.flux(publisher).concatMap(value -> {
+            call.requireOutbox();
+            return checkReactiveTransaction(call).thenMany(results.flux(publisher)).concatMap(value -> {
                 var publish = call.prepare(known, value);
                 var now = uncancellable(publish, commits);
                 var otherwise = transaction.isPending()
@@ -34,6 +35,12 @@ final class ReactorEvents {
                 return ReactiveTransactionEnd.afterCommit(now, otherwise).thenReturn(value);
             });
         }));
+    }
+
+    private static Mono<Boolean> checkReactiveTransaction(ResultPublisher.Call call) {
+        return ReactiveTransactionEnd.isWriting()
+                .filter(Boolean::booleanValue)
+                .doOnNext(any -> call.requireLossAccepted());
     }
 
     /** Begins the task when it is requested. The work is done by then, so a later cancellation must not stop it. */

@@ -47,6 +47,22 @@ record ResultPublisher(
             this.keys = keys;
         }
 
+        /** Call this before the work. Throws if the thread's transaction could commit without its event. */
+        void requireOutbox() {
+            if (TransactionEnd.isWriting() && !how.outbox().isInTransaction()) {
+                requireLossAccepted();
+            }
+        }
+
+        /** The same for a transaction that is known to have no outbox. */
+        void requireLossAccepted() {
+            if (!how.outbox().acceptsLoss()) {
+                throw new IllegalStateException("the event " + this + " belongs to a transaction without an outbox, so"
+                        + " it would be lost if the instance dies or Synod is away after the commit. Use a JDBC or JPA"
+                        + " transaction that is not JTA's, or accept that loss with " + OutboxPort.ENABLED + "=false");
+            }
+        }
+
         /** Publishes the result, after the commit if there is a transaction. Ignores null and empty Optionals. */
         void tell(@Nullable Object result) {
             publication(result).ifPresent(this::publishAfterCommit);
@@ -96,7 +112,9 @@ record ResultPublisher(
         private void publish(Publication publication) {
             boolean wasInterrupted = Thread.interrupted();
             try {
-                how.events().get().publish(topic, publication);
+                if (!how.outbox().publish(topic, publication)) {
+                    how.events().get().publish(topic, publication);
+                }
             } finally {
                 if (wasInterrupted) {
                     Thread.currentThread().interrupt();

@@ -1,10 +1,13 @@
 package dev.synod.spring.listener;
 
+import dev.synod.api.ProblemType;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.event.Cursor;
+import dev.synod.client.SynodException;
 import dev.synod.client.TopicBounds;
 import dev.synod.spring.CausalListener.From;
 import dev.synod.spring.aop.MisusedAnnotationException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -95,9 +98,9 @@ final class FirstCursor {
     private void requireNotRenamed(List<String> rows) {
         var inCluster = dependencies.client().cursors(listener.topic()).stream().map(Cursor::consumer);
         var former = Stream.concat(inCluster, rows.stream())
-                .filter(name -> all.stream().noneMatch(other -> other.name().equals(name)))
-                .filter(name -> listener.origin().mayHaveHad(name, listener.name()))
                 .distinct()
+                .filter(name -> all.stream().noneMatch(other -> other.name().equals(name)))
+                .filter(name -> listener.origin().mayHaveHad(name, listener.name()) || isOfFormerApplication(name))
                 .toList();
         if (!former.isEmpty()) {
             throw new MisusedAnnotationException(
@@ -108,6 +111,25 @@ final class FirstCursor {
                     "To go on where it was, set name = \"" + former.get(0) + "\". If it is a new listener, give it a"
                             + " name of its own, or create its cursor: synod listeners move " + listener.topic() + " "
                             + listener.name() + " 0 --create");
+        }
+    }
+
+    /** While it is read, it is another application's, unless this one shares names, as it does to be renamed. */
+    private boolean isOfFormerApplication(String name) {
+        return listener.origin().isInOtherApplication(name, listener.name())
+                && (dependencies.naming().isShared(name) || !isRead(name));
+    }
+
+    private boolean isRead(String name) {
+        try {
+            return !dependencies.client().election(ListenerBeans.ELECTION + name, 0, Duration.ZERO)
+                    .candidates()
+                    .isEmpty();
+        } catch (SynodException.Refused refused) {
+            if (refused.type() != ProblemType.FORBIDDEN) {
+                throw refused;
+            }
+            return false; // a renamed application has rights for its new name only
         }
     }
 

@@ -3,14 +3,17 @@ package dev.synod.spring.listener;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.client.Events;
 import dev.synod.client.TopicBounds;
+import dev.synod.spring.jdbc.Routing;
 import dev.synod.spring.jdbc.RowWaitWarning;
 import dev.synod.spring.jdbc.Table;
 import dev.synod.spring.jdbc.TableSchema;
 import dev.synod.spring.listener.CausalCursor.Reader;
+import dev.synod.spring.transaction.DeadlockWatch;
 import dev.synod.spring.transaction.TransactionEnd;
 import dev.synod.spring.transaction.TransactionEnd.Status;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
+import java.sql.SQLTransientException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,19 +23,17 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import org.springframework.jdbc.BadSqlGrammarException;
-import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.UnexpectedRollbackException;
-import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.interceptor.TransactionAttribute;
-import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.StringUtils;
@@ -45,6 +46,8 @@ final class JdbcCursor implements CausalCursor {
 
     static final String TABLE = "synod_cursor";
 
+    private static final String COLUMNS = "topic, name, token";
+
     private static final Logger LOG = LoggerFactory.getLogger(ListenerLoop.class);
 
     /** PostgreSQL's answer to each statement of a transaction after one that has failed. */
@@ -55,10 +58,13 @@ final class JdbcCursor implements CausalCursor {
     private final String table;
     private final JdbcTemplate jdbc;
     private final PlatformTransactionManager transactions;
-    private final TransactionAttributeSource annotations = new AnnotationTransactionAttributeSource(false);
+    private final SharedTransaction shared = new SharedTransaction();
     private final TransactionTemplate alone;
     private final Events events;
     private volatile @Nullable FirstPositions cluster;
+
+    /** Stays as the database has first told it, so that no reader changes its store. */
+    private final AtomicReference<Table.State> state = new AtomicReference<>(Table.State.OUT_OF_REACH);
 
     private record Row(long token, long passed) {}
 
@@ -78,10 +84,29 @@ final class JdbcCursor implements CausalCursor {
         cluster = firsts;
     }
 
+    /**
+     * Whether a listener's cursor is here if no setting says where.
+     *
+     * @throws DataAccessResourceFailureException if that depends on a database that does not answer
+     */
+    boolean isDefaultOf(ListenerMethod listener) {
+        if (!shared.suits(listener.declared(), listener.target())
+                || !SharedTransaction.isAlwaysIn(dataSource, transactions)) {
+            return false;
+        }
+        if (state.get() == Table.State.OUT_OF_REACH) {
+            state.compareAndSet(Table.State.OUT_OF_REACH, definition.state(COLUMNS));
+        }
+        if (state.get() == Table.State.OUT_OF_REACH) {
+            throw new DataAccessResourceFailureException("the database does not tell whether it has " + table);
+        }
+        return state.get() == Table.State.PRESENT;
+    }
+
     /** Ignores a database that does not answer: the reader tries again. */
     @Override
     public Optional<String> problem() {
-        return definition.state("topic, name, token") == Table.State.MISSING
+        return definition.state(COLUMNS) == Table.State.MISSING
                 ? Optional.of("the table synod_cursor is missing or has other columns, in the schema "
                         + definition.schemaName() + " (" + TableSchema.SETTING + " names another)")
                 : Optional.empty();
@@ -187,12 +212,18 @@ final class JdbcCursor implements CausalCursor {
                     "select name from " + table + " where topic = ?", (columns, number) -> columns.getString(1), topic);
         } catch (BadSqlGrammarException missing) {
             return List.of();
-        } catch (CannotGetJdbcConnectionException failed) {
-            if (failed.getCause() instanceof IllegalStateException) {
+        } catch (RuntimeException failed) {
+            if (failed.getCause() instanceof IllegalStateException
+                    || (Routing.isPossible(dataSource) && !isOfDatabase(failed))) {
                 return List.of(); // a routing DataSource needs a tenant, so it cannot have had cursors
             }
             throw failed;
         }
+    }
+
+    private static boolean isOfDatabase(RuntimeException failed) {
+        return failed.getCause() instanceof SQLException cause
+                && (cause.getSQLState() != null || cause instanceof SQLTransientException);
     }
 
     @Override
@@ -204,10 +235,9 @@ final class JdbcCursor implements CausalCursor {
     @Override
     public void move(Reader reader, Step step, Method listener, Runnable work) {
         var together = new TransactionTemplate(transactions);
-        var wanted = annotations.getTransactionAttribute(listener, listener.getDeclaringClass());
-        if (wanted != null && joins(wanted) && wanted.getIsolationLevel() > Isolation.READ_COMMITTED.value()) {
-            together.setIsolationLevel(wanted.getIsolationLevel());
-        }
+        shared.wantedBy(listener, listener.getDeclaringClass())
+                .filter(wanted -> joins(wanted) && wanted.getIsolationLevel() >= Isolation.READ_COMMITTED.value())
+                .ifPresent(wanted -> together.setIsolationLevel(wanted.getIsolationLevel()));
         moveIn(together, reader, step, work);
     }
 
@@ -223,7 +253,9 @@ final class JdbcCursor implements CausalCursor {
         try {
             together.executeWithoutResult(status -> {
                 requireSameDatabase(reader);
+                var watch = DeadlockWatch.begin(dataSource, TABLE);
                 work.run();
+                watch.end();
                 TransactionEnd.afterCompletion(end::set);
                 pass(reader, step.after(), step.sequence());
             });
@@ -237,7 +269,7 @@ final class JdbcCursor implements CausalCursor {
             if (failed instanceof UnexpectedRollbackException) {
                 throw new DeliveryException(
                         "the listener's transaction is rollback-only, as after an exception that a @Transactional"
-                                + " method threw and the listener caught",
+                                + " method threw and the listener caught, or after a deadlock that it caught",
                         failed);
             }
             throw failed instanceof DataIntegrityViolationException || (end.get() != null && isOfWork(failed))

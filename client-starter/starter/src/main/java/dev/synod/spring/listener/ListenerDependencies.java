@@ -4,6 +4,7 @@ import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.event.Cursor;
 import dev.synod.client.Elections;
 import dev.synod.client.Events;
+import dev.synod.client.Naming;
 import dev.synod.client.SynodClient;
 import dev.synod.client.SynodSession;
 import dev.synod.client.Timers;
@@ -12,11 +13,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What all listeners of a process use.
+ * What a listener uses.
  *
  * @param cluster where the cluster began that has answered last
- * @param store the application's own store of cursors; empty if they are only in the cluster
- * @param formerStore the database that may have them from before a switch to the cluster
+ * @param naming says which names the application shares
+ * @param stores gives {@link #store}
+ * @param formerStore the database that may have the cursor from before a switch to the cluster
  * @param isStoreCleaned whether a test may empty the store at any time, which then asks for no repetition
  */
 record ListenerDependencies(
@@ -26,14 +28,20 @@ record ListenerDependencies(
         SynodSession session,
         Timers timers,
         Supplier<Optional<FirstPositions>> cluster,
-        Optional<CausalCursor> store,
+        Naming naming,
+        Supplier<Optional<CausalCursor>> stores,
         Optional<CausalCursor> formerStore,
         SynodListenerProperties settings,
         Deliveries deliveries,
         boolean isStoreCleaned) {
 
+    /** The application's own store; empty if the cursor is only in the cluster. Throws while that is not known. */
+    Optional<CausalCursor> store() {
+        return stores.get();
+    }
+
     Cursor.Store place() {
-        return store.isPresent() ? Cursor.Store.database : Cursor.Store.cluster;
+        return store().isPresent() ? Cursor.Store.database : Cursor.Store.cluster;
     }
 
     Duration commitInterval() {

@@ -192,6 +192,10 @@ final class ListenerMethod {
         return declared;
     }
 
+    Class<?> target() {
+        return target;
+    }
+
     private @Nullable Object[] arguments(Event event, Leadership lead) {
         return arguments.stream().map(argument -> argument.of(event, lead)).toArray();
     }

@@ -13,6 +13,11 @@ record ListenerOrigin(String application, String bean, String method) {
         return KeyNames.of((application.isEmpty() ? "" : application + ".") + bean + "." + method);
     }
 
+    /** Whether both are default names of this bean and method, and differ only in the application. */
+    boolean isInOtherApplication(String other, String present) {
+        return present.equals(defaultName()) && other.endsWith("." + KeyNames.of(bean + "." + method));
+    }
+
     /**
      * Whether the listener may have had that name before it got the present one: before its bean or its method was
      * renamed, or before it or its application got a name.

@@ -27,9 +27,11 @@ final class ReaderCursor {
     private final Reader reader;
     private final ListenerDependencies dependencies;
     private final FirstCursor first;
-    private final Optional<CausalCursor> store;
     private final ClusterCursor cluster;
     private final BooleanSupplier goesOn;
+
+    /** Empty also until the cursor is taken. */
+    private Optional<CausalCursor> store = Optional.empty();
 
     /** Stays until the cursor is changed: it is still wrong when the topic has grown past it. */
     private @Nullable CursorBeyondTopicException beyondTopic;
@@ -45,12 +47,12 @@ final class ReaderCursor {
         this.first = first;
         this.dependencies = dependencies;
         this.goesOn = goesOn;
-        store = dependencies.store();
         cluster = new ClusterCursor(listener, dependencies);
     }
 
     /** Takes the cursor over, and returns the last processed sequence. */
     long take() {
+        store = dependencies.store();
         var cursor = first.orCreate(cluster.find(), goesOn);
         long inCluster = cluster.resume(cursor);
         long passed = store.map(own -> takeOwn(own, cursor)).orElseGet(() -> takeFormer(cursor, inCluster));

@@ -10,10 +10,13 @@ import dev.synod.spring.boot.SynodAutoConfiguration;
 import dev.synod.spring.boot.SynodProperties;
 import dev.synod.spring.jdbc.TableInitializer;
 import dev.synod.spring.jdbc.TableSet;
+import dev.synod.spring.listener.SynodListenerProperties.Place;
 import dev.synod.spring.testcontext.TestedContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
@@ -35,6 +38,8 @@ import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.annotation.TransactionManagementConfigurer;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Configures methods with {@code @CausalListener} and their cursors. */
 @AutoConfiguration(
@@ -68,35 +73,48 @@ public final class SynodListenerAutoConfiguration {
             }
             var shared = dependencies(beans);
             var all = listeners.all();
-            return all.stream().map(listener -> new ListenerParticipation(listener, all, shared)).toList();
+            return all.stream().map(one -> new ListenerParticipation(one, all, shared.apply(one))).toList();
         };
         return new ListenerLifecycle(listening, settings.drainTimeout());
     }
 
-    private static ListenerDependencies dependencies(ConfigurableListableBeanFactory beans) {
+    private static Function<Listener, ListenerDependencies> dependencies(ConfigurableListableBeanFactory beans) {
         var client = beans.getBean(SynodClient.class);
         var cluster = new AtomicReference<Optional<FirstPositions>>(Optional.empty());
         client.onFirstPositions(firsts -> cluster.set(Optional.of(firsts)));
         var store = Optional.ofNullable(beans.getBeanProvider(CausalCursor.class).getIfAvailable());
-        var former = beans.getBeanProvider(FormerStore.class).stream().filter(any -> store.isEmpty());
-        return new ListenerDependencies(
+        var database = beans.getBeanProvider(DatabaseStore.Source.class).stream()
+                .filter(any -> store.isEmpty())
+                .findFirst()
+                .flatMap(DatabaseStore.Source::open);
+        var settings = beans.getBean(SynodListenerProperties.class);
+        var byDefault = database.filter(any -> settings.cursor() == Place.AUTO);
+        return listener -> new ListenerDependencies(
                 beans.getBean(Elections.class),
                 beans.getBean(Events.class),
                 client,
                 beans.getBean(SynodSession.class),
                 beans.getBean(Timers.class),
                 cluster::get,
-                store,
-                former.findFirst().flatMap(FormerStore::open),
-                beans.getBean(SynodListenerProperties.class),
+                beans.getBean(SynodProperties.class).naming(beans.getBean(Environment.class)),
+                SingletonSupplier.of(() -> store.or(() -> byDefault.flatMap(it -> it.defaultOf(listener)))),
+                database.map(DatabaseStore::cursors),
+                settings,
                 beans.getBeanProvider(Deliveries.class).getIfAvailable(() -> (reader, event, call) -> call.run()),
                 TestedContext.of(beans).filter(TestedContext::hasOwnCluster).isPresent());
     }
 
-    /** Where the cursors were before a switch to the cluster. */
-    interface FormerStore {
+    /** The database, if no setting puts all cursors there. It has those of some listeners, and may have had others. */
+    record DatabaseStore(CausalCursor cursors, Predicate<ListenerMethod> isDefaultOf) {
 
-        Optional<CausalCursor> open();
+        Optional<CausalCursor> defaultOf(Listener listener) {
+            return Optional.of(cursors).filter(any -> isDefaultOf.test(listener.method()));
+        }
+
+        interface Source {
+
+            Optional<DatabaseStore> open();
+        }
     }
 
     /** If the application has a database, whether or not its cursors are there. */
@@ -106,9 +124,14 @@ public final class SynodListenerAutoConfiguration {
     static class AnyDatabase {
 
         @Bean
-        FormerStore synodFormerCursorStore(BeanFactory beans, Environment settings) {
+        DatabaseStore.Source synodDatabaseCursorStore(BeanFactory beans, Environment settings) {
             return () -> Optional.ofNullable(beans.getBeanProvider(PlatformTransactionManager.class).getIfUnique())
-                    .map(transactions -> cursorIn(transactions, beans, settings));
+                    .map(transactions -> {
+                        var cursors = cursorIn(transactions, beans, settings);
+                        boolean isDefaultManager = beans.getBeanProvider(TransactionManagementConfigurer.class).stream()
+                                .allMatch(chosen -> chosen.annotationDrivenTransactionManager().equals(transactions));
+                        return new DatabaseStore(cursors, method -> isDefaultManager && cursors.isDefaultOf(method));
+                    });
         }
 
         static JdbcCursor cursorIn(PlatformTransactionManager transactions, BeanFactory beans, Environment settings) {

@@ -18,7 +18,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  */
 @ConfigurationProperties("synod.client.listener")
 public record SynodListenerProperties(
-        @DefaultValue("cluster") Place cursor,
+        @DefaultValue("auto") Place cursor,
         @DefaultValue("100ms") Duration commitInterval,
         @DefaultValue("1s") Duration retryDelay,
         @DefaultValue("1m") Duration longestRetryDelay,
@@ -46,6 +46,11 @@ public record SynodListenerProperties(
 
     /** Where a cursor is stored. */
     public enum Place {
+        /**
+         * In the database for a transactional listener, if the table synod_cursor exists and the transaction needs no
+         * tenant and no options. Otherwise in the cluster.
+         */
+        AUTO,
         /** In the cluster. An event is delivered again if the instance dies before it has moved the cursor. */
         CLUSTER,
         /** In the application's database, in the listener's transaction. Its writes there happen exactly once. */

@@ -2,13 +2,17 @@ package dev.synod.spring.outbox;
 
 import dev.synod.client.SerialExecutor;
 import dev.synod.client.Timers;
+import dev.synod.spring.jdbc.Product;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +25,7 @@ final class OutboxRelay {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventOutbox.class);
 
-    private final OutboxTable table;
+    private final DataSource database;
     private final OutboxPorts ports;
     private final Executor inTurn;
     private final Map<String, TopicSender> senders = new ConcurrentHashMap<>();
@@ -29,6 +33,13 @@ final class OutboxRelay {
     /** The rows of the transactions that are committing, by their tags. Senders need not read them again. */
     private final Map<Long, OutboxRow> own = new ConcurrentHashMap<>();
 
+    /** The addresses that its connections have had. It has one as soon as it has found its tables. */
+    private final Set<String> urls = ConcurrentHashMap.newKeySet();
+
+    /** From then on, it names the schema. */
+    private volatile OutboxTable table;
+
+    private volatile boolean isLikeMySql;
     private volatile List<OutboxBacklog> backlog = List.of();
     private volatile boolean isRunning;
 
@@ -38,12 +49,54 @@ final class OutboxRelay {
 
     OutboxRelay(OutboxTable table, OutboxPorts ports) {
         this.table = table;
+        database = table.dataSource();
         this.ports = ports;
         inTurn = new SerialExecutor(ports.threads());
     }
 
     OutboxTable table() {
         return table;
+    }
+
+    boolean isOf(DataSource source) {
+        return database.equals(source);
+    }
+
+    boolean isLocated() {
+        return !urls.isEmpty();
+    }
+
+    boolean looksInto(String url) {
+        return urls.contains(url);
+    }
+
+    /** False until it has found its tables. */
+    boolean isLikeMySql() {
+        return isLikeMySql;
+    }
+
+    /** Finds out where its connections lead. It takes a thread of its own, since the caller's may have a tenant. */
+    CompletableFuture<Void> locateSoon() {
+        return CompletableFuture.runAsync(
+                () -> {
+                    try (var connection = database.getConnection()) {
+                        locate(connection);
+                    } catch (SQLException | RuntimeException failed) {
+                        failed(failed);
+                    }
+                },
+                inTurn);
+    }
+
+    private void locate(Connection connection) throws SQLException {
+        if (!isLocated()) {
+            if (OutboxTable.autoCommitting(connection, () -> OutboxTable.isOfReplica(connection))) {
+                return;
+            }
+            table = OutboxTable.autoCommitting(connection, () -> table.asFoundBy(connection));
+            isLikeMySql = Product.of(connection).isLikeMySql();
+        }
+        urls.add(OutboxTable.urlOf(connection));
     }
 
     Map<Long, OutboxRow> own() {
@@ -67,6 +120,11 @@ final class OutboxRelay {
         inTurn.execute(this::sweep);
     }
 
+    /** Stops without a last visit: the application does not use its database any more. */
+    void abandon() {
+        isRunning = false;
+    }
+
     /** Deletes the sent rows once more: the next start might find another cluster, and send them there. */
     CompletableFuture<Void> stop() {
         isRunning = false;
@@ -87,7 +145,11 @@ final class OutboxRelay {
         nextSweep = Optional.of(
                 ports.timers().after(ports.settings().relayInterval(), () -> inTurn.execute(this::sweep)));
         senders.values().removeIf(TopicSender::isIdle);
-        try (var connection = table.dataSource().getConnection()) {
+        try (var connection = database.getConnection()) {
+            locate(connection);
+            if (!isLocated()) {
+                return;
+            }
             backlog = OutboxTable.autoCommitting(connection, () -> table.backlog(connection));
             isFailing &= !backlog.isEmpty(); // with rows, only a visit shows that they can be sent
         } catch (SQLException | RuntimeException failed) {
@@ -106,7 +168,7 @@ final class OutboxRelay {
     }
 
     private void visit(TopicSender sender) {
-        try (var connection = table.dataSource().getConnection()) {
+        try (var connection = database.getConnection()) {
             sender.relay(connection);
             isFailing = false;
         } catch (SQLException | RuntimeException failed) {

@@ -14,13 +14,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The tables {@code synod_outbox} and {@code synod_outbox_topic} in one database: PostgreSQL, H2, MySQL or MariaDB.
  * There is a bean for the primary {@code DataSource}. Define one for each other database whose transactions have
- * events, also for each target of a routing {@code DataSource}.
+ * events. That of an {@code AbstractRoutingDataSource} stands for all its targets.
  */
 public final class OutboxTable {
 
@@ -44,6 +47,62 @@ public final class OutboxTable {
 
     DataSource dataSource() {
         return table.dataSource();
+    }
+
+    TableSchema schema() {
+        return table.schema();
+    }
+
+    /** The same tables in another database. */
+    OutboxTable in(DataSource database) {
+        return new OutboxTable(database, schema());
+    }
+
+    /** The tables that this connection finds, by names that mean them also on a connection for a tenant's schema. */
+    OutboxTable asFoundBy(Connection connection) throws SQLException {
+        query(connection, "select 1 from " + rows + " where 1 = 0", none -> true);
+        return schema().name().isPresent()
+                ? this
+                : schemaOf(connection).map(name -> new OutboxTable(dataSource(), TableSchema.named(name))).orElse(this);
+    }
+
+    /** The schema in which a connection finds the tables, as it is written in SQL. */
+    static Optional<String> schemaOf(Connection connection) throws SQLException {
+        var product = Product.of(connection);
+        if (product == Product.POSTGRESQL) { // it searches several
+            var sql = "select relnamespace::regnamespace::text from pg_class where oid = to_regclass('" + TABLE + "')";
+            return query(connection, sql, row -> row.getString(1)).stream().findFirst();
+        }
+        var quote = product.isLikeMySql() ? "`" : "\"";
+        var schema = connection.getSchema(); // the drivers for MySQL call it a catalog, unless they are told otherwise
+        return Optional.ofNullable(schema == null ? connection.getCatalog() : schema)
+                .map(name -> quote + name.replace(quote, quote + quote) + quote);
+    }
+
+    /** Tells databases apart without a statement. */
+    static String urlOf(Connection connection) throws SQLException {
+        return String.valueOf(connection.getMetaData().getURL());
+    }
+
+    /** Whether the connection leads to a replica, whose rows are those of its primary. */
+    static boolean isOfReplica(Connection connection) throws SQLException {
+        var sql = switch (Product.of(connection)) {
+            case POSTGRESQL -> "select pg_is_in_recovery()";
+            case MYSQL, MARIADB -> "select @@read_only <> 0";
+            case H2, OTHER -> "select false";
+        };
+        return connection.isReadOnly() || query(connection, sql, row -> row.getBoolean(1)).get(0);
+    }
+
+    /** Equal if it names the same schema in the same {@code DataSource}. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof OutboxTable it && dataSource().equals(it.dataSource()) && rows.equals(it.rows);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(dataSource(), rows);
     }
 
     String schemaName() {

@@ -4,6 +4,7 @@ import dev.synod.api.clock.CausalContext;
 import dev.synod.client.CausalContextHolder;
 import dev.synod.client.Events.Publication;
 import dev.synod.spring.json.ApplicationJson;
+import dev.synod.spring.transaction.DeadlockWatch;
 import dev.synod.spring.transaction.TransactionEnd;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.PriorityOrdered;
@@ -32,18 +34,28 @@ final class OutboxTransaction implements TransactionSynchronization, PriorityOrd
 
     private static final String ABORTED_IN_POSTGRESQL = "25P02";
 
-    private final OutboxRelay relay;
+    private final DataSource database;
+    private final Relays relays;
     private final OutboxPorts ports;
     private final Supplier<ApplicationJson> json;
     private final Runnable flush;
+    private final DeadlockWatch watch;
 
     private final List<Added> unwritten = new ArrayList<>();
-    private final List<OutboxRow> unsent = new ArrayList<>();
+    private final List<Written> unsent = new ArrayList<>();
     private Phase phase = Phase.WORKING;
 
     /** @param flush lets JPA write its entities */
-    OutboxTransaction(OutboxRelay relay, OutboxPorts ports, Supplier<ApplicationJson> json, Runnable flush) {
-        this.relay = relay;
+    OutboxTransaction(
+            DataSource database,
+            Relays relays,
+            OutboxPorts ports,
+            Supplier<ApplicationJson> json,
+            Runnable flush,
+            DeadlockWatch watch) {
+        this.database = database;
+        this.relays = relays;
+        this.watch = watch;
         this.ports = ports;
         this.json = json;
         this.flush = flush;
@@ -64,6 +76,36 @@ final class OutboxTransaction implements TransactionSynchronization, PriorityOrd
         }
     }
 
+    /** A row, and the relay that looks where it is. */
+    private record Written(OutboxRow row, OutboxRelay relay) {
+
+        TopicSender sender() {
+            return relay.sender(row.topic());
+        }
+    }
+
+    /**
+     * Commits an event by itself, and sends it. Returns false, and has written nothing, if the database gives the
+     * thread no connection, as without a tenant, or has no outbox.
+     */
+    boolean publishAlone(String topic, Publication publication) {
+        unwritten.add(new Added(topic, publication, CausalContextHolder.current()));
+        boolean isWriting = false;
+        try (var free = FreeConnection.outsideTransaction(database)) {
+            isWriting = relays.of(database, free.connection()).isPresent();
+            if (isWriting) {
+                write(free.connection(), true);
+                send(free.connection(), deadline());
+            }
+        } catch (SQLException | RuntimeException failed) {
+            if (isWriting) {
+                throw failed instanceof RuntimeException unchecked ? unchecked : translated((SQLException) failed);
+            }
+            LOG.debug("an event does without the outbox: {}", failed.getMessage());
+        }
+        return isWriting;
+    }
+
     /** Until the commit begins, the event is a task of the transaction: a rollback to a savepoint drops it. */
     void add(String topic, Publication publication) {
         var added = new Added(topic, publication, CausalContextHolder.current());
@@ -77,10 +119,14 @@ final class OutboxTransaction implements TransactionSynchronization, PriorityOrd
     private void take(Added added) {
         unwritten.add(added);
         if (phase == Phase.COMMITTING && !TransactionEnd.hasCommitted()) {
-            write(false);
+            write(connection(), false);
         } else if (phase != Phase.COLLECTING) { // a listener of the commit has added it: it goes behind the others
-            write(true);
-            send();
+            try (var free = FreeConnection.afterCommit(database)) {
+                write(free.connection(), true);
+                send(free.connection(), deadline());
+            } catch (SQLException failed) {
+                throw translated(failed);
+            }
         }
     }
 
@@ -102,23 +148,28 @@ final class OutboxTransaction implements TransactionSynchronization, PriorityOrd
         }
         phase = Phase.COMMITTING;
         if (!unwritten.isEmpty()) {
-            write(false);
+            write(connection(), false);
         }
     }
 
-    private void write(boolean isAfterCommit) {
+    private void write(Connection connection, boolean isAfterCommit) {
         var events = List.copyOf(unwritten);
         unwritten.clear();
         var rows = rows(events);
-        var connection = connection();
-        OutboxTable.Work<Boolean> insert = () -> {
-            relay.table().insert(connection, rows);
-            return true;
-        };
         try {
-            if (isAfterCommit ? OutboxTable.autoCommitting(connection, insert) : insert.run()) {
-                rows.forEach(row -> relay.own().put(row.tag(), row));
-                unsent.addAll(rows);
+            var relay = relays.of(database, connection).orElseThrow(() -> new IllegalStateException(
+                    "no relay has found " + OutboxTable.TABLE + " in the database of this transaction, so its events"
+                            + " would not be sent. " + Outboxes.DEFINE + Outboxes.OR_DISABLE));
+            OutboxTable.Work<List<OutboxRow>> insert = () -> {
+                relay.table().insert(connection, rows);
+                return rows;
+            };
+            if (!isAfterCommit && unsent.isEmpty()) {
+                watch.end();
+            }
+            for (var row : isAfterCommit ? OutboxTable.autoCommitting(connection, insert) : insert.run()) {
+                relay.own().put(row.tag(), row);
+                unsent.add(new Written(row, relay));
             }
         } catch (SQLException failed) {
             if (!ABORTED_IN_POSTGRESQL.equals(failed.getSQLState())) {
@@ -144,7 +195,7 @@ final class OutboxTransaction implements TransactionSynchronization, PriorityOrd
     }
 
     private Connection connection() {
-        if (TransactionSynchronizationManager.getResource(relay.table().dataSource()) instanceof ConnectionHolder it) {
+        if (TransactionSynchronizationManager.getResource(database) instanceof ConnectionHolder it) {
             return it.getConnection();
         }
         throw new IllegalStateException("the transaction manager does not share its JDBC connection, so no event can"
@@ -158,26 +209,32 @@ final class OutboxTransaction implements TransactionSynchronization, PriorityOrd
                 () -> new UncategorizedSQLException(task, null, failed));
     }
 
+    /** Throws nothing: the work is committed. */
     @Override
     public void afterCommit() {
         phase = Phase.COMMITTED;
-        send();
-    }
-
-    /** Throws nothing: the work is committed. An interrupt from before does not count, and could close H2's file. */
-    private void send() {
         if (unsent.isEmpty()) {
             return;
         }
+        long deadline = deadline();
+        try (var free = FreeConnection.afterCommit(database)) {
+            send(free.connection(), deadline);
+        } catch (SQLException | RuntimeException failed) {
+            LOG.debug("events are left to the relay: {}", failed.getMessage());
+            unsent.forEach(written -> written.sender().wake());
+            forgetUnsent();
+        }
+    }
+
+    private long deadline() {
+        return ports.timers().nanos() + ports.settings().waitAtMost().toNanos();
+    }
+
+    /** An interrupt from before does not count, and could close H2's file. */
+    private void send(Connection connection, long deadline) {
         boolean wasInterrupted = Thread.interrupted();
         try {
-            var connection = connection();
-            long deadline = ports.timers().nanos() + ports.settings().waitAtMost().toNanos();
-            for (var row : unsent) {
-                relay.sender(row.topic()).deliver(row.tag(), connection, deadline);
-            }
-        } catch (RuntimeException failed) {
-            LOG.debug("events are left to the relay: {}", failed.getMessage());
+            unsent.forEach(written -> written.sender().deliver(written.row().tag(), connection, deadline));
         } finally {
             forgetUnsent();
             if (wasInterrupted) {
@@ -193,7 +250,7 @@ final class OutboxTransaction implements TransactionSynchronization, PriorityOrd
     }
 
     private void forgetUnsent() {
-        unsent.forEach(row -> relay.own().remove(row.tag()));
+        unsent.forEach(written -> written.relay().own().remove(written.row().tag()));
         unsent.clear();
     }
 }

@@ -8,13 +8,13 @@ import dev.synod.spring.event.OutboxPort;
 import dev.synod.spring.jdbc.Product;
 import dev.synod.spring.jdbc.TableSchema;
 import dev.synod.spring.json.ApplicationJson;
+import dev.synod.spring.transaction.DeadlockWatch;
 import dev.synod.spring.transaction.JdbcTransactions;
 import dev.synod.spring.transaction.TransactionEnd;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.TransactionStatus;
-import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** The outboxes of an application, one for each of its databases. They do nothing until something uses events. */
@@ -36,32 +35,35 @@ public final class Outboxes extends PhasedLifecycle implements OutboxPort {
 
     private static final Duration UNTIL_STOPPED = Duration.ofSeconds(1);
 
-    private static final String DEFINE = "Define a bean 'new OutboxTable(dataSource)' for each database whose"
+    static final String DEFINE = "Define a bean 'new OutboxTable(dataSource)' for each database whose"
             + " transactions have events, and create its tables there.";
-    private static final String OR_DISABLE = " With synod.client.outbox.enabled=false, events are published from memory"
+    static final String OR_DISABLE = " With synod.client.outbox.enabled=false, events are published from memory"
             + " after the commit, and can be lost.";
 
-    private final List<OutboxRelay> relays;
+    private final List<OutboxTable> tables;
+    private final Relays relays;
     private final OutboxPorts ports;
     private final Supplier<ApplicationJson> json;
     private volatile boolean isUsed;
 
+    /** @param tables the first takes the events that have no transaction */
     Outboxes(List<OutboxTable> tables, OutboxPorts ports, Supplier<ApplicationJson> json) {
         super(PHASE);
-        relays = tables.stream().map(table -> new OutboxRelay(table, ports)).toList();
+        this.tables = tables;
+        relays = new Relays(tables, ports);
         this.ports = ports;
         this.json = json;
     }
 
     /** What waits in all of them, as each relay last saw it. */
     public List<OutboxBacklog> backlog() {
-        return relays.stream().flatMap(relay -> relay.backlog().stream()).toList();
+        return relays.all().flatMap(relay -> relay.backlog().stream()).toList();
     }
 
     @Override
     public synchronized void use() {
         if (!isUsed && isRunning()) {
-            relays.forEach(OutboxRelay::start);
+            relays.start();
         }
         isUsed = true;
     }
@@ -73,24 +75,38 @@ public final class Outboxes extends PhasedLifecycle implements OutboxPort {
         return transaction.isPresent();
     }
 
+    @Override
+    public boolean isInTransaction() {
+        return current().isPresent();
+    }
+
+    @Override
+    public boolean publish(String topic, Publication publication) {
+        return !tables.isEmpty()
+                && !TransactionEnd.isPending()
+                && !TransactionSynchronizationManager.isCurrentTransactionReadOnly() // its connection outlasts it
+                && unwatched(tables.get(0).dataSource()).publishAlone(topic, publication);
+    }
+
+    private OutboxTransaction unwatched(DataSource database) {
+        return new OutboxTransaction(database, relays, ports, json, () -> {}, DeadlockWatch.NONE);
+    }
+
     private Optional<OutboxTransaction> current() {
-        if (!TransactionEnd.isPending() || TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
+        if (!TransactionEnd.isWriting()) {
             return Optional.empty();
         }
         for (var listener : TransactionSynchronizationManager.getSynchronizations()) {
             if (listener instanceof OutboxTransaction transaction) {
                 return Optional.of(transaction);
             }
-            if (listener instanceof WithoutOutbox) {
-                throw new IllegalStateException("the database of this transaction has no outbox. " + DEFINE);
-            }
         }
         // The transaction's manager is no bean, or has no DataSource.
-        var found = relays.stream()
-                .filter(relay -> JdbcTransactions.isActiveIn(relay.table().dataSource()))
-                .filter(relay -> !JdbcTransactions.isBesideAnother())
+        var found = tables.stream()
+                .map(OutboxTable::dataSource)
+                .filter(database -> JdbcTransactions.isActiveIn(database) && !JdbcTransactions.isBesideAnother())
                 .findFirst()
-                .map(relay -> new OutboxTransaction(relay, ports, json, () -> {}));
+                .map(this::unwatched);
         found.ifPresent(TransactionSynchronizationManager::registerSynchronization);
         return found;
     }
@@ -100,35 +116,33 @@ public final class Outboxes extends PhasedLifecycle implements OutboxPort {
      * belong to the one that began last, and Spring tells only a manager's listeners which that is.
      */
     TransactionExecutionListener listenerFor(DataSource database) {
-        var relay = relays.stream().filter(one -> one.table().dataSource().equals(database)).findFirst();
         return new TransactionExecutionListener() {
             @Override
             public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
                 if (isUsed && failure == null && transaction.isNewTransaction() && !transaction.isReadOnly()
                         && TransactionEnd.isPending() && transaction instanceof TransactionStatus status) {
-                    TransactionSynchronizationManager.registerSynchronization(relay.isPresent()
-                            ? new OutboxTransaction(relay.get(), ports, json, status::flush)
-                            : new WithoutOutbox());
+                    var watch = relays.all().anyMatch(OutboxRelay::isLikeMySql)
+                            ? DeadlockWatch.begin(database, OutboxTable.TABLE)
+                            : DeadlockWatch.NONE;
+                    TransactionSynchronizationManager.registerSynchronization(
+                            new OutboxTransaction(database, relays, ports, json, status::flush, watch));
                 }
             }
         };
     }
-
-    /** Marks a transaction in a database for which there is no {@link OutboxTable}. */
-    private static final class WithoutOutbox implements TransactionSynchronization {}
 
     @Override
     protected synchronized void begin() {
         if (!isUsed) {
             return;
         }
-        if (relays.isEmpty()) {
+        if (tables.isEmpty()) {
             throw new InvalidSettingException(
                     "the application publishes events, and none of its DataSources is the primary one",
                     DEFINE + OR_DISABLE);
         }
-        relays.forEach(relay -> check(relay.table()));
-        relays.forEach(OutboxRelay::start);
+        tables.forEach(Outboxes::check);
+        relays.start();
     }
 
     private static void check(OutboxTable table) {
@@ -157,7 +171,7 @@ public final class Outboxes extends PhasedLifecycle implements OutboxPort {
     @Override
     protected void end() {
         if (isUsed) {
-            var all = CompletableFuture.allOf(relays.stream().map(OutboxRelay::stop).toArray(CompletableFuture[]::new));
+            var all = relays.stop();
             try {
                 ports.timers().await(all, UNTIL_STOPPED, () -> all.complete(null));
             } catch (SynodException interrupted) {

@@ -6,13 +6,16 @@ import dev.synod.client.SynodClient;
 import dev.synod.client.Timers;
 import dev.synod.spring.boot.ClientExecutors;
 import dev.synod.spring.boot.SynodAutoConfiguration;
+import dev.synod.spring.event.OutboxPort;
 import dev.synod.spring.jdbc.TableInitializer;
 import dev.synod.spring.jdbc.TableSet;
 import dev.synod.spring.json.ApplicationJson;
-import java.util.LinkedHashMap;
+import dev.synod.spring.transaction.JdbcTransactions;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import javax.sql.DataSource;
-import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -48,11 +51,13 @@ import org.springframework.util.function.SingletonSupplier;
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 @ConditionalOnClass({ConnectionHolder.class, DataSourceScriptDatabaseInitializer.class})
 @ConditionalOnBean({DataSource.class, SessionKeeper.class})
-@ConditionalOnBooleanProperty(name = "synod.client.outbox.enabled", matchIfMissing = true)
+@ConditionalOnBooleanProperty(name = OutboxPort.ENABLED, matchIfMissing = true)
 @EnableConfigurationProperties(SynodOutboxProperties.class)
 public final class SynodOutboxAutoConfiguration {
 
-    @Bean
+    private static final String DEFAULT_TABLE = "synodOutboxTable";
+
+    @Bean(DEFAULT_TABLE)
     @ConditionalOnSingleCandidate(DataSource.class)
     @DependsOnDatabaseInitialization
     OutboxTable synodOutboxTable(DataSource dataSource, Environment settings) {
@@ -85,11 +90,21 @@ public final class SynodOutboxAutoConfiguration {
                 beans.getBean(Timers.class),
                 beans.getBean(ClientExecutors.class).executor(),
                 settings);
-        // The application's own bean for a database comes first.
-        var distinct = new LinkedHashMap<DataSource, OutboxTable>();
-        tables.forEach(table -> distinct.putIfAbsent(table.dataSource(), table));
-        var json = SingletonSupplier.of(() -> ApplicationJson.in(beans));
-        return new Outboxes(List.copyOf(distinct.values()), ports, json);
+        return new Outboxes(inOrder(tables, beans), ports, SingletonSupplier.of(() -> ApplicationJson.in(beans)));
+    }
+
+    /** The primary database comes first. The application's own beans for it replace the default one. */
+    private static List<OutboxTable> inOrder(ObjectProvider<OutboxTable> tables, BeanFactory beans) {
+        var all = new ArrayList<>(tables.stream().toList());
+        if (beans.containsBean(DEFAULT_TABLE)) {
+            var byDefault = beans.getBean(DEFAULT_TABLE, OutboxTable.class);
+            Predicate<OutboxTable> isPrimary = table -> table.dataSource().equals(byDefault.dataSource());
+            if (all.stream().filter(isPrimary).count() > 1) {
+                all.remove(all.lastIndexOf(byDefault));
+            }
+            all.sort(Comparator.comparing(isPrimary.negate()::test));
+        }
+        return List.copyOf(all);
     }
 
     /** Lazy, so that only an application that asks for it needs the tables. */
@@ -106,17 +121,11 @@ public final class SynodOutboxAutoConfiguration {
         };
     }
 
-    /** Managers for JDBC and for JPA have the property {@code dataSource}, and no common type that says so. */
     @Bean
     @Lazy(false)
     SmartInitializingSingleton synodOutboxTransactions(
             Outboxes outboxes, ObjectProvider<ConfigurableTransactionManager> managers) {
-        return () -> managers.forEach(manager -> {
-            var properties = PropertyAccessorFactory.forBeanPropertyAccess(manager);
-            if (properties.isReadableProperty("dataSource")
-                    && properties.getPropertyValue("dataSource") instanceof DataSource database) {
-                manager.addListener(outboxes.listenerFor(database));
-            }
-        });
+        return () -> managers.forEach(manager -> JdbcTransactions.databaseOf(manager)
+                .ifPresent(database -> manager.addListener(outboxes.listenerFor(database))));
     }
 }

@@ -6,7 +6,7 @@
  * again. Spec: {@code Outbox.tla}.
  *
  * <p>Door: {@link EventOutbox}, {@link OutboxTable}. Imports: {@code spring.event}, {@code spring.transaction},
- * {@code spring.json}, {@code spring.jdbc}, {@code spring.boot}, {@code client}, Spring's JDBC.
+ * {@code spring.json}, {@code spring.jdbc}, {@code spring.jpa}, {@code spring.boot}, {@code client}, Spring's JDBC.
  *
  * <p>Read first: {@link OutboxTransaction}, {@link BatchReader}, then {@link TopicSender}.
  */

@@ -3,10 +3,13 @@ package dev.synod.spring.transaction;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javax.sql.DataSource;
+import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.support.ResourceHolderSupport;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -37,6 +40,15 @@ public final class JdbcTransactions {
     private static boolean hasTransaction(DataSource database, ConnectionHolder holder) {
         boolean isOfJpa = !holder.isSynchronizedWithTransaction();
         return isOfJpa || new Probe().hasTransactionIn(database);
+    }
+
+    /** The database of a manager for JDBC or JPA. Both have this property, and no common type that says so. */
+    public static Optional<DataSource> databaseOf(TransactionManager manager) {
+        var properties = PropertyAccessorFactory.forBeanPropertyAccess(manager);
+        return properties.isReadableProperty("dataSource")
+                        && properties.getPropertyValue("dataSource") instanceof DataSource database
+                ? Optional.of(database)
+                : Optional.empty();
     }
 
     /** Only its text tells that a connection of a {@code LazyConnectionDataSourceProxy} was never used. */

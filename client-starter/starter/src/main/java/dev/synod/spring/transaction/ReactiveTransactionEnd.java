@@ -29,6 +29,11 @@ public final class ReactiveTransactionEnd {
         return HAS_TRANSACTIONS ? ReactiveTransactionTasks.beforeCommit(check) : Mono.empty();
     }
 
+    /** Whether the subscriber has a pending transaction that is not read-only. */
+    public static Mono<Boolean> isWriting() {
+        return HAS_TRANSACTIONS ? ReactiveTransactionTasks.isWriting() : Mono.just(false);
+    }
+
     /** The locks that a call has from its caller: those of the subscriber's transaction, if one is pending. */
     public static Mono<Optional<Deque<LockUse>>> locks(Deque<LockUse> outer) {
         return HAS_TRANSACTIONS ? ReactiveTransactionTasks.locks(outer) : Mono.just(Optional.empty());

@@ -57,6 +57,11 @@ final class ReactiveTransactionTasks implements TransactionSynchronization, Prio
         });
     }
 
+    static Mono<Boolean> isWriting() {
+        return current().map(tasks ->
+                tasks.filter(it -> !it.isCommitted && !it.transaction.isCurrentTransactionReadOnly()).isPresent());
+    }
+
     static Mono<Void> afterCompletion(Function<Status, Mono<Void>> task) {
         return current().flatMap(tasks -> {
             if (tasks.isEmpty()) {

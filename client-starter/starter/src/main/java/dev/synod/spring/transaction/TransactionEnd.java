@@ -50,6 +50,11 @@ public final class TransactionEnd {
         return HAS_TRANSACTIONS && TransactionTasks.isPending();
     }
 
+    /** Whether one is pending that is not read-only. */
+    public static boolean isWriting() {
+        return HAS_TRANSACTIONS && TransactionTasks.isWriting();
+    }
+
     /**
      * Checks that this thread's transaction, if there is one, tells when it ends.
      *

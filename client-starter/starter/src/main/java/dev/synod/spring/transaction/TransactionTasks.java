@@ -58,6 +58,10 @@ final class TransactionTasks implements TransactionSynchronization, PriorityOrde
                 && TransactionSynchronizationManager.isSynchronizationActive();
     }
 
+    static boolean isWriting() {
+        return isPending() && !TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+    }
+
     /** The tasks of the current transaction. */
     static TransactionTasks current() {
         return find().orElseGet(() -> {

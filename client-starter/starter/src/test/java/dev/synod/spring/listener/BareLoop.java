@@ -5,6 +5,7 @@ import dev.synod.api.event.CursorRequest;
 import dev.synod.client.Events;
 import dev.synod.client.Leadership;
 import dev.synod.client.MachineTimers;
+import dev.synod.client.Naming;
 import dev.synod.client.SynodClient;
 import dev.synod.client.SynodSession;
 import dev.synod.spring.CausalListener.From;
@@ -39,7 +40,8 @@ record BareLoop(Events events, CausalCursor store, Deliveries deliveries) {
                     fake(SynodSession.class, (self, method, arguments) -> Optional.of("app@1")),
                     timers,
                     Optional::empty,
-                    Optional.of(store),
+                    Naming.NONE,
+                    () -> Optional.of(store),
                     Optional.empty(),
                     new SynodListenerProperties(Place.DATABASE, Duration.ZERO, SECOND, SECOND, 0),
                     deliveries,

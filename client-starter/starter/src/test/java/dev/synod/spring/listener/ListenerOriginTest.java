@@ -24,4 +24,17 @@ class ListenerOriginTest {
     void aFormerName(String application, String present, String other, boolean mayBe) {
         assertThat(new ListenerOrigin(application, "invoices", "on").mayHaveHad(other, present)).isEqualTo(mayBe);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "accounts, accounts.invoices.on, billing.invoices.on, true",
+        "'', invoices.on, billing.invoices.on, true",
+        "accounts, accounts.invoices.on, billing.oldinvoices.on, false",
+        "accounts, invoicing, billing.invoices.on, false"
+    })
+    void aNameInAnotherApplication(String application, String present, String other, boolean is) {
+        var origin = new ListenerOrigin(application, "invoices", "on");
+
+        assertThat(origin.isInOtherApplication(other, present)).isEqualTo(is);
+    }
 }

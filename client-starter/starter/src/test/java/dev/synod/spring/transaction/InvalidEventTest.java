@@ -81,6 +81,7 @@ class InvalidEventTest {
     private static void with(Consumer<Shop> trial) {
         new ApplicationContextRunner()
                 .withPropertyValues("synod.client.start=lazy", "synod.client.endpoints=http://localhost:1")
+                .withPropertyValues("synod.client.outbox.enabled=false")
                 .withBean(Shop.class)
                 .withConfiguration(AutoConfigurations.of(AopAutoConfiguration.class, SynodAutoConfiguration.class))
                 .run(context -> trial.accept(context.getBean(Shop.class)));

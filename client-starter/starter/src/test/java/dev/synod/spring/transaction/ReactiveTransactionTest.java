@@ -8,6 +8,7 @@ import dev.synod.api.clock.LamportClock;
 import dev.synod.api.clock.VectorClock;
 import dev.synod.api.event.Event;
 import dev.synod.client.Events;
+import dev.synod.client.Events.Publication;
 import dev.synod.client.LockUnavailableException;
 import dev.synod.client.LeaseLostException;
 import dev.synod.client.Locks;
@@ -61,6 +62,18 @@ class ReactiveTransactionTest {
     private final List<String> story = new CopyOnWriteArrayList<>();
 
     private final ReactiveDatabase database = new ReactiveDatabase(story);
+
+    private boolean needsOutbox;
+
+    @Test
+    void anEventIsRefusedUnlessTheApplicationAcceptsItsLoss() {
+        needsOutbox = true;
+        with((shop, transaction) -> {
+            assertThatThrownBy(() -> shop.sellAll().blockLast()).hasMessageContaining("outbox.enabled=false");
+
+            assertThat(story).containsExactly("begin", "rollback");
+        });
+    }
 
     @Test
     void nothingOfARolledBackFluxIsPublished() {
@@ -366,6 +379,7 @@ class ReactiveTransactionTest {
     private void with(Trial trial) {
         new ApplicationContextRunner()
                 .withPropertyValues("synod.client.start=lazy", "synod.client.endpoints=http://localhost:1")
+                .withPropertyValues("synod.client.outbox.enabled=" + needsOutbox)
                 .withBean(Locks.class, () -> TransactionalLocks.of(cluster))
                 .withBean(Events.class, () -> new Told(story))
                 .withBean(ReactiveTransactionManager.class, () -> database, bean -> bean.setPrimary(true))
