@@ -213,7 +213,9 @@ class JobsInBrowserTest {
     @Test
     void aMissedFiringHasItsCauseAndCanBeMadeUp() {
         var session = http.session();
-        var use = "{\"kind\":\"schedule\",\"name\":\"" + job + "\",\"value\":\"cron */5 * * * * * in UTC\"}";
+        // The first firing is seconds away, so the session has ended by then.
+        var cron = "cron " + (Instant.now().getEpochSecond() + 4) % 5 + "/5 * * * * * in UTC";
+        var use = "{\"kind\":\"schedule\",\"name\":\"" + job + "\",\"value\":\"" + cron + "\"}";
         http.post("/v1/sessions/" + session + "/names", "{\"uses\":[" + use + "]}").is(204);
         http.delete("/v1/sessions/" + session).is(204);
         var page = operate(job);
