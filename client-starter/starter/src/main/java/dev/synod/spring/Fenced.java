@@ -19,7 +19,8 @@ import java.lang.annotation.Target;
  * <p>The largest fencing token of each name is stored in a guard row of the same database, in the table
  * {@code synod_fence}. A call stores its token before it reads, and checks it again just before the commit. JPA
  * entities that were loaded before the token was stored are refreshed, as {@link DistributedLock} describes. It works
- * with PostgreSQL, MySQL, MariaDB (also Galera) and H2, in transactions of JDBC or JPA, but not of JTA or R2DBC.
+ * with PostgreSQL, MySQL, MariaDB (also Group Replication and Galera) and H2, in transactions of JDBC or JPA, but not
+ * of JTA or R2DBC.
  *
  * <p>The method needs a transaction, and {@link LeaderOnly}, {@link Partitioned}, {@link DistributedLock} or
  * {@link OncePerCluster} on itself or on a caller in the same thread that neither returns a publisher nor suspends. The

@@ -49,7 +49,7 @@ public final class FenceGuard {
     private final StoredTokens stored = new StoredTokens();
 
     /** By the URL of each MySQL or MariaDB. A routing DataSource has several. */
-    private final Map<String, Boolean> isGalera = new ConcurrentHashMap<>();
+    private final Map<String, Boolean> isGroup = new ConcurrentHashMap<>();
 
     public FenceGuard(DataSource dataSource) {
         this(dataSource, TableSchema.DEFAULT);
@@ -161,17 +161,18 @@ public final class FenceGuard {
     public void check(Connection connection, String name, long fencingToken) {
         requireTransaction(connection);
         var row = new GuardRow(connection, schema, name, fencingToken);
-        rewriteInGalera(row);
+        rewriteInGroup(row);
         row.check();
     }
 
     /**
-     * Galera compares only writes between its nodes. A shared lock on node 1 does not see a larger token that node 2
-     * has stored and node 1 has yet to apply. A write does: the commit then fails. Returns whether it has written.
+     * Galera and Group Replication compare only writes between their nodes. A shared lock on node 1 does not see a
+     * larger token that node 2 has stored and node 1 has yet to apply. A write does: the commit then fails. Returns
+     * whether it has written.
      */
-    private boolean rewriteInGalera(GuardRow row) {
+    private boolean rewriteInGroup(GuardRow row) {
         boolean isNeeded = row.keyInMySql()
-                .filter(key -> isGalera.computeIfAbsent(String.valueOf(key.url()), url -> row.isInGalera()))
+                .filter(key -> isGroup.computeIfAbsent(String.valueOf(key.url()), url -> row.isInGroup()))
                 .isPresent();
         if (isNeeded) {
             row.rewrite();
@@ -355,7 +356,7 @@ public final class FenceGuard {
                 return; // it needs no check, and must not lock rows
             }
             withRow(row -> {
-                if (guard.rewriteInGalera(row)) {
+                if (guard.rewriteInGroup(row)) {
                     LockedRow.note(guard.dataSource, name);
                 }
                 limit.filter(any -> !isFollowed).ifPresent(row::limitWithCheck);

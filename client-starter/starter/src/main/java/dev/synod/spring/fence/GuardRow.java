@@ -254,11 +254,15 @@ final class GuardRow {
         }
     }
 
-    /** Whether its database is a node of a Galera cluster. Costs a query. */
-    boolean isInGalera() {
+    /**
+     * Whether its database is a node of Galera or of Group Replication. A group with one primary counts too, since it
+     * can get more while it runs. Costs a query.
+     */
+    boolean isInGroup() {
         try (var statement = connection.createStatement();
-                var answer = statement.executeQuery("show variables like 'wsrep_on'")) {
-            return answer.next() && "ON".equals(answer.getString(2));
+                var answer = statement.executeQuery("show variables where (variable_name = 'wsrep_on' and value = 'ON')"
+                        + " or (variable_name = 'group_replication_group_name' and value <> '')")) {
+            return answer.next();
         } catch (SQLException failed) {
             throw translated(failed);
         }
