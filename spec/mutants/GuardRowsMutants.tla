@@ -8,9 +8,18 @@ NoneLarger(c) == row.token <= TokenOf[c]
 \* The check compares only the token.
 SameToken(c) == row.token = TokenOf[c]
 
-\* The check does not lock the row.
+\* The check does not lock the row, or a sweep does not compare its token.
 Always == TRUE
 
 \* A commit is durable without the raise before it.
 AsBefore == synced
+
+\* Any call creates a missing row.
+Anyone(c) == TRUE
+
+\* The floor alone decides.
+AboveTheFloor(c) == TokenOf[c] > floor
+
+\* A confirmation outlasts a change of the floor.
+ForGood == confirmed
 =============================================================================

@@ -18,7 +18,7 @@ class LawsTest {
             Stream.concat(MULTI_PAXOS.stream(), Stream.of("OPENED")).toList();
     private static final List<String> LOCKS = List.of("TOKEN_GROWS", "ONE_HOLDER", "FENCED");
     private static final List<String> TIMED_HOLDS = List.of("KEPT_AT_WORK", "KEPT_AT_LEAST", "NOT_LEFT_BEHIND");
-    private static final List<String> GUARD_ROWS = List.of("FENCED", "NO_LOST_UPDATE");
+    private static final List<String> GUARD_ROWS = List.of("FENCED", "NO_LOST_UPDATE", "LIVE_PASSES");
     private static final List<String> ELECTIONS = List.of("TOKEN_GROWS", "ONE_LEADER", "TERM_GROWS");
     private static final List<String> PARTITIONS = List.of("FINISHED_FIRST", "ALL_OWNED", "EVEN", "NO_NEEDLESS_MOVE");
     private static final List<String> KEY_FIRINGS =
@@ -71,6 +71,7 @@ class LawsTest {
                         laws("MultiPaxos", "MCSnapshots", CONFIGURATIONS),
                         laws("Locks", "MCFencing", LOCKS),
                         laws("GuardRows", "MCGuardRows", GUARD_ROWS),
+                        laws("GuardRows", "MCRemovedRows", GUARD_ROWS),
                         laws("TimedHolds", "MCTimedHolds", TIMED_HOLDS),
                         laws("Elections", "MCElections", ELECTIONS),
                         laws("Partitions", "MCPartitions", PARTITIONS),
