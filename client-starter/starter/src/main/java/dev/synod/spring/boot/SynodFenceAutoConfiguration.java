@@ -47,6 +47,7 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** Configures fencing in the application's database, if it has one. */
 @AutoConfiguration(
+        after = SynodAutoConfiguration.class,
         afterName = {
             "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
             "org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration",
@@ -110,6 +111,12 @@ public final class SynodFenceAutoConfiguration {
     @Lazy(false)
     TableInitializer synodFenceTableInitializer(DataSource dataSource, Environment environment) {
         return TableSet.FENCE.initializer(dataSource, environment);
+    }
+
+    @Bean
+    @ConditionalOnBean(SessionLifecycle.class)
+    FenceLifecycle synodFenceLifecycle(ConfigurableListableBeanFactory beans, SynodFenceProperties settings) {
+        return new FenceLifecycle(beans, settings);
     }
 
     /** Leaves a needless initializer out. */

@@ -28,8 +28,8 @@ import org.springframework.util.ClassUtils;
  * Checks fencing tokens against the guard rows of one database. A new holder calls {@link #raise} before it reads, and
  * {@link #guard} or {@link #check} before it commits.
  *
- * <p>Guard rows are never deleted. You may delete a row by hand if its {@code raised_at} is older than any running
- * transaction or paused process: after that, its old tokens are accepted again.
+ * <p>{@link OldRows} removes rows that nobody has raised for a day. An old token then creates its row again only if its
+ * lock, lead or run is still held.
  */
 public final class FenceGuard {
 
@@ -50,6 +50,9 @@ public final class FenceGuard {
 
     /** By the URL of each MySQL or MariaDB. A routing DataSource has several. */
     private final Map<String, Boolean> isGroup = new ConcurrentHashMap<>();
+
+    private volatile LiveTokens live = LiveTokens.OF_THREAD;
+    private volatile boolean isUsed;
 
     public FenceGuard(DataSource dataSource) {
         this(dataSource, TableSchema.DEFAULT);
@@ -101,7 +104,7 @@ public final class FenceGuard {
             var before = connection.getAutoCommit();
             connection.setAutoCommit(true);
             try {
-                var row = new GuardRow(connection, schema, name, fencingToken);
+                var row = row(connection, name, fencingToken);
                 var left = row.raiseAtOnce(sync);
                 if (left.isEmpty() && !isStored(row, fencingToken)) {
                     raise(connection, row);
@@ -133,10 +136,10 @@ public final class FenceGuard {
         connection.setAutoCommit(false);
         for (int attempt = 1; ; attempt++) {
             try {
-                if (attempt > 1) {
-                    row.avoidConflicts();
+                row.avoidConflicts();
+                if (row.raise()) {
+                    row.requireNoneRemoved();
                 }
-                row.raise();
                 row.commit();
                 return;
             } catch (ConcurrencyFailureException failed) {
@@ -160,7 +163,7 @@ public final class FenceGuard {
      */
     public void check(Connection connection, String name, long fencingToken) {
         requireTransaction(connection);
-        var row = new GuardRow(connection, schema, name, fencingToken);
+        var row = row(connection, name, fencingToken);
         rewriteInGroup(row);
         row.check();
     }
@@ -223,7 +226,7 @@ public final class FenceGuard {
         }
         LockedRow.requireNotSuspended(dataSource, name, fencingToken);
         inTransaction(connection -> {
-            var row = new GuardRow(connection, schema, name, fencingToken);
+            var row = row(connection, name, fencingToken);
             boolean hasJoined = holder.equals(beginning.ofCaller());
             // An application may choose a tenant's database or schema only for the transaction. Other holders check
             // the row there, so the token must be in it before the first read.
@@ -234,7 +237,9 @@ public final class FenceGuard {
             var lastCheck = new BeforeCommit(this, name, fencingToken, isolation, reliable, limit);
             boolean isAcross = hasJoined && mayGoToAnotherTransaction(lastCheck);
             if (reliable.isEmpty() && (stored.mustStoreFirst(row, isolation) || row.look().orElse(0) < fencingToken)) {
-                row.raise();
+                if (row.raise()) {
+                    requireNoneRemoved(row, isAcross || (hasJoined && ListenerPhase.hasCommitBegun()));
+                }
                 LockedRow.note(dataSource, name);
                 // In both cases, the commit that Spring reports may not be that of this connection.
                 row.keyInMySql()
@@ -248,6 +253,23 @@ public final class FenceGuard {
             TransactionSynchronizationManager.registerSynchronization(lastCheck);
             if (hasJoined && ListenerPhase.hasCommitBegun()) { // a new transaction saves the walk of the stack
                 lastCheck.check(TransactionSynchronizationManager.isCurrentTransactionReadOnly(), true);
+            }
+        });
+    }
+
+    /**
+     * In MySQL and MariaDB, a read would fix the snapshot before the transaction has waited for its other rows. So
+     * there it happens at the commit, if Spring calls a listener then.
+     */
+    private static void requireNoneRemoved(GuardRow row, boolean isLastChance) {
+        if (isLastChance || row.keyInMySql().isEmpty()) {
+            row.requireNoneRemoved();
+            return;
+        }
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void beforeCommit(boolean readOnly) {
+                row.requireNoneRemoved();
             }
         });
     }
@@ -298,6 +320,21 @@ public final class FenceGuard {
     /** Its table. Not for applications. */
     public Table table() {
         return table;
+    }
+
+    private GuardRow row(Connection connection, String name, long fencingToken) {
+        isUsed = true;
+        return new GuardRow(connection, schema, name, fencingToken, live);
+    }
+
+    /** Whether it has checked a token. */
+    boolean isUsed() {
+        return isUsed;
+    }
+
+    /** Lets the cluster decide about old tokens. An application may have created this object without knowing it. */
+    void confirmBy(LiveTokens cluster) {
+        live = cluster;
     }
 
     FiringRows firings() {
@@ -368,7 +405,7 @@ public final class FenceGuard {
         }
 
         private void withRow(Consumer<GuardRow> work) {
-            guard.inTransaction(connection -> work.accept(new GuardRow(connection, guard.schema, name, fencingToken)));
+            guard.inTransaction(connection -> work.accept(guard.row(connection, name, fencingToken)));
         }
 
         @Override

@@ -188,10 +188,10 @@ final class FiringRows {
         try (var statement = connection.prepareStatement(insertion())) {
             statement.setString(1, run.job());
             statement.setString(2, run.firing());
-            KeyWait.bound(statement);
+            RowWait.limitForKey(statement);
             statement.executeUpdate();
         } catch (SQLException failed) {
-            if (KeyWait.hasEnded(failed)) {
+            if (RowWait.hasEndedForKey(failed)) {
                 throw new GuardRowLockedException("the firing " + run.firing() + " of " + run.job(), failed);
             }
             var kind = jdbc.getExceptionTranslator().translate("firing", null, failed);

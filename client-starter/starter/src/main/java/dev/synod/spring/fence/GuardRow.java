@@ -34,12 +34,16 @@ final class GuardRow {
     static final String READ_ONLY_TRANSACTION = "25006";
     private static final String NOT_SERIALIZABLE = "40001";
 
-    /** Returns the row with this token or a larger one, or none if another transaction has just stored such a token. */
+    /**
+     * Returns the row with this token or a larger one. Returns none if another transaction has just stored such a
+     * token, or if this one is not above the floor.
+     */
     private static final String UPSERT = """
             with found as (select token, raised_at from {table} where name = ? and token >= ?),
             stored as (
                 insert into {table} as f (name, token, raised_at)
                 select ?, ?, current_timestamp where not exists (select from found)
+                and not exists (select from {table} where name = '{floor}' and token >= ?)
                 on conflict (name) do update set token = excluded.token, raised_at = excluded.raised_at
                 where f.token < excluded.token
                 returning token, raised_at)
@@ -58,10 +62,11 @@ final class GuardRow {
     private final boolean isQualified;
     private final String name;
     private final long token;
+    private final LiveTokens live;
 
     private Optional<IdleLimit> idleLimit = Optional.empty();
 
-    GuardRow(Connection connection, TableSchema schema, String name, long token) {
+    GuardRow(Connection connection, TableSchema schema, String name, long token, LiveTokens live) {
         if (token < 1) {
             throw new IllegalArgumentException("a fencing token must be at least 1, not " + token);
         }
@@ -70,6 +75,7 @@ final class GuardRow {
         this.isQualified = schema.name().isPresent();
         this.name = name;
         this.token = token;
+        this.live = live;
     }
 
     /** Lets the checks that follow set this limit, in their own statements. Only PostgreSQL has one. */
@@ -94,13 +100,35 @@ final class GuardRow {
                 + " where name = ?" + Dialect.of(connection).lock;
     }
 
-    /** Stores the token if the row has a smaller one or is missing. The row stays locked until the transaction ends. */
-    void raise() {
+    /**
+     * Stores the token if the row has a smaller one or is missing. The row stays locked until the transaction ends.
+     *
+     * @return whether the row may have been missing: then call {@link #requireNoneRemoved} before the commit
+     */
+    boolean raise() {
         var warning = RowWaitWarning.schedule(table, name);
         try {
-            inDatabase(this::store);
+            return store();
+        } catch (SQLException failed) {
+            throw translated(failed);
         } finally {
             warning.cancel();
+        }
+    }
+
+    /**
+     * Requires that no row of this name with a larger token was removed before this transaction created it.
+     *
+     * @throws StaleFencingTokenException if one may have been, and the token's lease is over
+     */
+    void requireNoneRemoved() {
+        inDatabase(() -> requireAbove(Dialect.of(connection).look(table)));
+    }
+
+    private void requireAbove(String readFloor) throws SQLException {
+        long floor = read(readFloor, OldRows.FLOOR).orElse(0);
+        if (token <= floor && !live.isLive(name, token, floor)) {
+            throw new StaleFencingTokenException(name, token, OptionalLong.empty());
         }
     }
 
@@ -124,6 +152,7 @@ final class GuardRow {
     private Optional<Raise> upsert(Raise.Sync sync) throws SQLException {
         var warning = RowWaitWarning.schedule(table, name);
         var sql = UPSERT.replace("{table}", table)
+                .replace("{floor}", OldRows.FLOOR)
                 .replace("{only}", isQualified ? "true" : NO_SECOND_TABLE)
                 .replace("{sync}", sync == Raise.Sync.AT_ONCE ? "" : UNSYNCED);
         try (var statement = connection.prepareStatement(sql)) {
@@ -131,7 +160,8 @@ final class GuardRow {
             statement.setLong(2, token);
             statement.setString(3, name);
             statement.setLong(4, token);
-            KeyWait.bound(statement);
+            statement.setLong(5, token);
+            RowWait.limitForKey(statement);
             try (var answer = statement.executeQuery()) {
                 if (!answer.next()) {
                     return Optional.empty();
@@ -166,7 +196,10 @@ final class GuardRow {
         }
     }
 
-    /** Call this first in a transaction. With SERIALIZABLE, PostgreSQL also sees conflicts with other rows. */
+    /**
+     * Call this first in a transaction. With SERIALIZABLE, PostgreSQL also sees conflicts with other rows, and with
+     * REPEATABLE READ, it would show an old floor after a pause.
+     */
     void avoidConflicts() {
         inDatabase(() -> {
             if (Dialect.of(connection) == Dialect.POSTGRESQL) {
@@ -182,16 +215,18 @@ final class GuardRow {
         inDatabase(connection::commit);
     }
 
-    private void store() throws SQLException {
+    private boolean store() throws SQLException {
         var dialect = Dialect.of(connection);
+        boolean wasMissing;
         if (dialect == Dialect.MYSQL) {
-            write(dialect.insert(table), false);
+            wasMissing = write(dialect.insert(table), false) == 1; // an update counts as 2
         } else {
             if (write(dialect.raise(table), true) == 1) {
-                return; // the row has this token, and is locked
+                return false; // the row has this token, and is locked
             }
             var found = read(dialect.look(table));
-            if (found.isEmpty()) {
+            wasMissing = found.isEmpty();
+            if (wasMissing) {
                 insert(dialect);
             }
             if (found.orElse(0) < token) {
@@ -200,6 +235,7 @@ final class GuardRow {
             }
         }
         require(read(locking("token")));
+        return wasMissing;
     }
 
     /** Requires that the row has no larger token until this transaction ends. Replaces a smaller one. */
@@ -208,8 +244,8 @@ final class GuardRow {
             var current = read(locking("token"));
             if (current.isPresent() && current.getAsLong() >= token) {
                 require(current);
-            } else {
-                raise();
+            } else if (raise()) {
+                requireAbove(locking("token")); // the transaction's snapshot may be older than the floor
             }
         });
     }
@@ -312,14 +348,18 @@ final class GuardRow {
             if (onlyIfLarger) {
                 statement.setLong(3, token);
             }
-            KeyWait.bound(statement);
+            RowWait.limitForKey(statement);
             return statement.executeUpdate();
         }
     }
 
     private OptionalLong read(String sql) throws SQLException {
+        return read(sql, name);
+    }
+
+    private OptionalLong read(String sql, String row) throws SQLException {
         try (var statement = connection.prepareStatement(sql)) {
-            statement.setString(1, name);
+            statement.setString(1, row);
             try (var answer = statement.executeQuery()) {
                 return answer.next() ? OptionalLong.of(answer.getLong(1)) : OptionalLong.empty();
             }
@@ -335,7 +375,7 @@ final class GuardRow {
     }
 
     private DataAccessException translated(SQLException failed) {
-        if (KeyWait.hasEnded(failed)) {
+        if (RowWait.hasEndedForKey(failed)) {
             return new GuardRowLockedException("the guard row of " + name, failed);
         }
         var translated = TRANSLATOR.translate("guard row", null, failed);

@@ -12,6 +12,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +30,8 @@ import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** What guard rows do in every database. */
 abstract class GuardRowContract {
@@ -59,6 +63,83 @@ abstract class GuardRowContract {
                     assertThat(stale).hasMessage("the fencing token 6 of " + name + " is stale: the current one is 7");
                 });
         assertThat(token()).isEqualTo(7);
+    }
+
+    @Test
+    void afterItsRowIsRemovedAStaleTokenIsRefusedOnEachPath() throws SQLException {
+        var transaction = new TransactionTemplate(new JdbcTransactionManager(database));
+        try (var late = transaction(Connection.TRANSACTION_READ_COMMITTED)) {
+            guard.raise(name, 8);
+            removeOldRows();
+
+            assertThatThrownBy(() -> guard.raise(name, 7)).isInstanceOf(StaleFencingTokenException.class);
+            assertThatThrownBy(() -> transaction.executeWithoutResult(status -> guard.guard(name, 7)))
+                    .isInstanceOf(StaleFencingTokenException.class);
+            assertThatThrownBy(() -> guard.check(late, name, 7)).isInstanceOf(StaleFencingTokenException.class);
+            late.rollback();
+        }
+        assertThat(rows()).isZero();
+        guard.raise(name, 9);
+        assertThat(token()).isEqualTo(9);
+    }
+
+    @Test
+    void aLiveLeaseCreatesItsRowAgainHoweverOldItsTokenIs() {
+        guard.raise(name, 7);
+        removeOldRows();
+
+        CurrentLease.with(new FencedApplicationTest.Scripted(name, 7, true), () -> {
+            guard.raise(name, 7);
+            return true;
+        });
+
+        assertThat(token()).isEqualTo(7);
+    }
+
+    @Test
+    void youngRowsAndThoseOfALiveLeaseStay() {
+        var jdbc = new JdbcTemplate(database);
+        var old = IntStream.range(0, 600).mapToObj(order -> "(5, '" + name + "-" + order + "')").toList();
+        jdbc.update("insert into synod_fence (token, name) values " + String.join(", ", old));
+        guard.raise(name + "-live", 4);
+        age();
+        guard.raise(name, 5);
+
+        sweep(List.of(4L));
+
+        assertThat(jdbc.queryForList("select name from synod_fence where name like ?", String.class, name + "%"))
+                .containsExactlyInAnyOrder(name, name + "-live");
+    }
+
+    /** Other tests use small tokens in the same table. */
+    @AfterEach
+    void removeTheFloor() {
+        createTable();
+        new JdbcTemplate(database).update("delete from synod_fence where name like '#%'");
+    }
+
+    private void removeOldRows() {
+        age();
+        sweep(List.of());
+        assertThat(rows()).isZero();
+    }
+
+    private void age() {
+        new JdbcTemplate(database)
+                .update("update synod_fence set raised_at = raised_at - interval '2' day where name like ?",
+                        name + "%");
+    }
+
+    private void sweep(List<Long> live) {
+        var rows = new OldRows(guard.table());
+        rows.keep(live);
+        for (var after = Optional.of(""); after.isPresent(); ) {
+            after = rows.removeAfter(after.get());
+        }
+    }
+
+    private int rows() {
+        return new JdbcTemplate(database).queryForList("select name from synod_fence where name = ?", name).size();
     }
 
     @Test
@@ -258,6 +339,6 @@ abstract class GuardRowContract {
     }
 
     private static GuardRow row(Connection connection, String name, long token) {
-        return new GuardRow(connection, TableSchema.DEFAULT, name, token);
+        return new GuardRow(connection, TableSchema.DEFAULT, name, token, LiveTokens.OF_THREAD);
     }
 }

@@ -1,6 +1,7 @@
 package dev.synod.spring.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.synod.spring.jdbc.TableInitializer;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.init.ScriptUtils;
 
 /** Guard rows in PostgreSQL. */
@@ -26,6 +28,23 @@ class PostgresGuardRowTest extends GuardRowContract {
     @Override
     List<String> soonTired() {
         return List.of("set lock_timeout = '50ms'");
+    }
+
+    @Test
+    void withoutTheRightToDeleteASweepWritesNothing() throws SQLException {
+        var jdbc = new JdbcTemplate(database());
+        jdbc.execute("create role keeper; grant select, insert, update on synod_fence to keeper");
+        try (var connection = database().getConnection()) {
+            var restricted = new SingleConnectionDataSource(connection, true);
+            new JdbcTemplate(restricted).execute("set role keeper");
+
+            assertThatThrownBy(() -> new OldRows(new FenceGuard(restricted).table()).keep(List.of(7L)))
+                    .hasStackTraceContaining("permission denied");
+            assertThat(jdbc.queryForList("select name from synod_fence where name like '#%'")).isEmpty();
+            new JdbcTemplate(restricted).execute("reset role");
+        } finally {
+            jdbc.execute("drop owned by keeper; drop role keeper");
+        }
     }
 
     /** "If not exists" does not see a table that another transaction is creating. */

@@ -1,0 +1,143 @@
+package dev.synod.spring.fence;
+
+import dev.synod.api.KeyFiringsRequest;
+import dev.synod.api.KeyFiringsRequest.KeyReport;
+import dev.synod.api.ProblemType;
+import dev.synod.client.SynodClient;
+import dev.synod.client.SynodException;
+import dev.synod.client.SynodSession;
+import dev.synod.client.Timers;
+import dev.synod.spring.jdbc.Table;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+
+/**
+ * Removes the {@link OldRows} of the guards that this process uses, once an hour, from its start until it is closed.
+ * It needs feature level 13, since release 0.2.0 does not know the floor.
+ */
+public final class GuardRowSweeper implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GuardRowSweeper.class);
+    private static final Duration FIRST = Duration.ofMinutes(10);
+    private static final Duration PERIOD = Duration.ofHours(1);
+
+    private final List<FenceGuard> guards;
+    private final Ports ports;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private volatile Optional<Timers.Timer> next = Optional.empty();
+    private volatile boolean isClosed;
+
+    /** @param threads for the sweeps, which block */
+    public record Ports(SynodClient client, SynodSession session, Timers timers, Executor threads) {}
+
+    /** Also lets the guards ask the cluster about tokens whose rows any process may have removed. */
+    public GuardRowSweeper(List<FenceGuard> guards, Ports ports) {
+        this.guards = guards;
+        this.ports = ports;
+        var live = new LiveTokens.OfCluster(ports.client(), ports.session());
+        guards.forEach(guard -> guard.confirmBy(live));
+    }
+
+    public void start() {
+        sweepAfter(FIRST);
+    }
+
+    private synchronized void sweepAfter(Duration delay) {
+        if (!isClosed) {
+            next = Optional.of(ports.timers().after(delay, () -> ports.threads().execute(this::sweep)));
+        }
+    }
+
+    private void sweep() {
+        try {
+            var used = guards.stream().filter(FenceGuard::isUsed).map(FenceGuard::table).toList();
+            if (!used.isEmpty() && ports.session().session().filter(this::hasLevel).isPresent()) {
+                used.forEach(table -> databases(table.dataSource())
+                        .forEach(database -> sweep(new Table(database, table.schema(), table.name()))));
+            }
+        } catch (SynodException.Refused refused) {
+            warn(refused, "Grant elections:stand for the name of this process");
+        } catch (SynodException away) {
+            LOG.debug("old guard rows stay until Synod answers: {}", away.getMessage());
+        } finally {
+            sweepAfter(PERIOD);
+        }
+    }
+
+    /** To read the level needs an operator's right. This report needs that level, and is for a key that nobody owns. */
+    private boolean hasLevel(String session) {
+        var none = Optional.of("none");
+        var report = new KeyReport(
+                none,
+                Optional.of(1L),
+                Optional.of(Instant.EPOCH.toString()),
+                Optional.of("taken"),
+                Optional.empty(),
+                Optional.empty());
+        var process = session.substring(0, session.lastIndexOf('@'));
+        try {
+            ports.client()
+                    .reportKeys(process, "none", new KeyFiringsRequest(
+                            Optional.of(session), none, Optional.of(List.of(report))));
+            return true;
+        } catch (SynodException.Refused refused) {
+            if (refused.type() == ProblemType.NOT_UPGRADED || refused.type() == ProblemType.NOT_FOUND) {
+                return false;
+            }
+            throw refused;
+        }
+    }
+
+    /** This thread has no tenant, so a routing {@code DataSource} stands for all of its targets. */
+    private static Stream<DataSource> databases(DataSource database) {
+        var target = database;
+        while (target instanceof DelegatingDataSource proxy && proxy.getTargetDataSource() != null) {
+            target = proxy.getTargetDataSource();
+        }
+        return target instanceof AbstractRoutingDataSource routing
+                ? Stream.concat(
+                                routing.getResolvedDataSources().values().stream(),
+                                Stream.ofNullable(routing.getResolvedDefaultDataSource()))
+                        .distinct()
+                : Stream.of(database);
+    }
+
+    private void sweep(Table table) {
+        var rows = new OldRows(table);
+        try {
+            rows.keep(ports.session().tenures().stream()
+                    .filter(tenure -> tenure.age().compareTo(PERIOD) >= 0)
+                    .map(tenure -> tenure.lease().fencingToken())
+                    .toList());
+            var after = Optional.of("");
+            while (after.isPresent() && !isClosed) {
+                after = rows.removeAfter(after.get());
+            }
+        } catch (RuntimeException failed) {
+            warn(failed, "If the database is no standby, grant DELETE on " + table.qualified());
+        }
+    }
+
+    private void warn(RuntimeException failed, String remedy) {
+        LOG.atLevel(hasWarned.getAndSet(true) ? Level.DEBUG : Level.WARN)
+                .log("old guard rows could not be removed, which is tried again each hour. {}: {}",
+                        remedy, failed.getMessage());
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        next.ifPresent(Timers.Timer::cancel);
+    }
+}
