@@ -140,7 +140,7 @@ public final class FenceGuards {
                 .map(properties -> (DataSource) properties.getPropertyValue("dataSource"));
     }
 
-    Optional<TransactionAttribute> attribute(Method method, Class<?> target) {
+    private Optional<TransactionAttribute> attribute(Method method, Class<?> target) {
         return Optional.ofNullable(beans.getBeanProvider(TransactionAttributeSource.class)
                 .getIfUnique(AnnotationTransactionAttributeSource::new)
                 .getTransactionAttribute(method, target));

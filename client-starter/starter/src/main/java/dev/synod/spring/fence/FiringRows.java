@@ -11,6 +11,7 @@ import dev.synod.spring.jdbc.RowWaitWarning;
 import dev.synod.spring.jdbc.Table;
 import dev.synod.spring.jdbc.TableSchema;
 import dev.synod.spring.transaction.CommitGuard;
+import dev.synod.spring.transaction.TransactionEnd;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -19,14 +20,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -46,6 +45,11 @@ final class FiringRows {
     private static final Logger LOG = LoggerFactory.getLogger(FiringRows.class);
     private static final String TABLE = "synod_firing";
     private static final String ROW = " where job = ? and firing = ?";
+
+    /** The time in a row whose method has not returned. The comparison allows for any time zone. */
+    private static final String UNFINISHED = "timestamp '2000-01-01 00:00:00'";
+
+    private static final String IS_UNFINISHED = "committed_at < timestamp '2000-02-01 00:00:00'";
 
     private final DataSource dataSource;
     private final Table definition;
@@ -135,29 +139,34 @@ final class FiringRows {
      * The same for a method without a guard row, if the database has the table. Its transaction inserts the row first,
      * and so waits for an earlier attempt that is still at work.
      *
-     * @param rollsBack whether an exception of the method rolls its transaction back
+     * <p>The row is unfinished until the method has returned. Spring commits after a checked exception, and MySQL
+     * before a statement such as {@code TRUNCATE}. The next attempt must not take such a row for the work.
      */
-    @Nullable Object proceedUnfenced(MethodInvocation call, Method method, Predicate<Throwable> rollsBack)
-            throws Throwable {
+    @Nullable Object proceedUnfenced(MethodInvocation call, Method method) throws Throwable {
         var run = rowOf(call, method).orElse(null);
         var inserted = run == null ? Insert.IMPOSSIBLE : insert(run);
         if (run == null || inserted == Insert.IMPOSSIBLE) {
             return call.proceed();
         }
         run.onConfirmed().accept(() -> delete(run));
-        if (inserted == Insert.DUPLICATE) {
+        if (inserted == Insert.DUPLICATE && !replacesUnfinished(run)) {
             return done(run, method);
         }
-        try {
-            // The row is also missing if a later attempt has succeeded, and has deleted it.
-            CurrentLease.ofCalls().forEach(CommitGuard::requireNotLost);
-            return call.proceed();
-        } catch (Throwable failure) {
-            if (!rollsBack.test(failure)) {
-                takeBack(run, failure);
-            }
-            throw failure;
-        }
+        // The row is also missing if a later attempt has succeeded, and has deleted it.
+        CurrentLease.ofCalls().forEach(CommitGuard::requireNotLost);
+        var result = call.proceed();
+        TransactionEnd.requireCommit(() -> MisusedAnnotationException.named(method));
+        deleteUnfinished(run);
+        jdbc.update(insertion(), run.job(), run.firing());
+        return result;
+    }
+
+    private boolean replacesUnfinished(Row run) {
+        return deleteUnfinished(run) && insert(run) == Insert.NEW;
+    }
+
+    private boolean deleteUnfinished(Row run) {
+        return jdbc.update("delete from " + table + ROW + " and " + IS_UNFINISHED, run.job(), run.firing()) > 0;
     }
 
     private enum Insert {
@@ -185,7 +194,8 @@ final class FiringRows {
         }
         var before = connection.setSavepoint(); // in PostgreSQL, an error would end the transaction
         var result = Insert.NEW;
-        try (var statement = connection.prepareStatement(insertion())) {
+        var insertion = "insert into " + table + " (job, firing, committed_at) values (?, ?, " + UNFINISHED + ")";
+        try (var statement = connection.prepareStatement(insertion)) {
             statement.setString(1, run.job());
             statement.setString(2, run.firing());
             RowWait.limitForKey(statement);
@@ -215,15 +225,6 @@ final class FiringRows {
 
     private static String placeOf(Connection connection) throws SQLException {
         return connection.getMetaData().getURL() + " " + connection.getCatalog() + " " + connection.getSchema();
-    }
-
-    /** Spring commits after a checked exception. With the row, the next attempt would succeed without its work. */
-    private void takeBack(Row run, Throwable failure) {
-        try {
-            jdbc.update("delete from " + table + ROW, run.job(), run.firing());
-        } catch (DataAccessException aborted) {
-            failure.addSuppressed(aborted);
-        }
     }
 
     /** Empty if the call is for no firing, or writes nothing. */

@@ -7,6 +7,7 @@ import dev.synod.client.SynodClient;
 import dev.synod.client.SynodException;
 import dev.synod.client.SynodSession;
 import dev.synod.client.Timers;
+import dev.synod.spring.jdbc.Routing;
 import dev.synod.spring.jdbc.Table;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,8 +20,6 @@ import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
-import org.springframework.jdbc.datasource.DelegatingDataSource;
-import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
 /**
  * Removes the {@link OldRows} of the guards that this process uses, once an hour, from its start until it is closed.
@@ -38,7 +37,7 @@ public final class GuardRowSweeper implements AutoCloseable {
     private volatile Optional<Timers.Timer> next = Optional.empty();
     private volatile boolean isClosed;
 
-    /** @param threads for the sweeps, which block */
+    /** What it uses. A sweep blocks one of the threads. */
     public record Ports(SynodClient client, SynodSession session, Timers timers, Executor threads) {}
 
     /** Also lets the guards ask the cluster about tokens whose rows any process may have removed. */
@@ -101,16 +100,7 @@ public final class GuardRowSweeper implements AutoCloseable {
 
     /** This thread has no tenant, so a routing {@code DataSource} stands for all of its targets. */
     private static Stream<DataSource> databases(DataSource database) {
-        var target = database;
-        while (target instanceof DelegatingDataSource proxy && proxy.getTargetDataSource() != null) {
-            target = proxy.getTargetDataSource();
-        }
-        return target instanceof AbstractRoutingDataSource routing
-                ? Stream.concat(
-                                routing.getResolvedDataSources().values().stream(),
-                                Stream.ofNullable(routing.getResolvedDefaultDataSource()))
-                        .distinct()
-                : Stream.of(database);
+        return Routing.hasTargets(database) ? Routing.targets(database).stream() : Stream.of(database);
     }
 
     private void sweep(Table table) {

@@ -1,8 +1,6 @@
 package dev.synod.spring.transaction;
 
 import dev.synod.spring.jdbc.Product;
-import dev.synod.spring.jdbc.Routing;
-import dev.synod.spring.jpa.SessionConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -40,7 +38,7 @@ public final class DeadlockWatch {
      */
     public static DeadlockWatch begin(DataSource database, String savepoint) {
         if (!(TransactionSynchronizationManager.getResource(database) instanceof ConnectionHolder holder)
-                || (isUnconnected(database, holder) && Routing.isPossible(database))) {
+                || JdbcTransactions.mayStillRoute(database)) {
             return NONE;
         }
         var connection = holder.getConnection();
@@ -53,10 +51,6 @@ public final class DeadlockWatch {
         } catch (SQLException failed) {
             return NONE; // the transaction's own statements will report a connection that has failed
         }
-    }
-
-    private static boolean isUnconnected(DataSource database, ConnectionHolder holder) {
-        return SessionConnections.isPutOff(database) || JdbcTransactions.isUnused(holder.getConnection());
     }
 
     /**

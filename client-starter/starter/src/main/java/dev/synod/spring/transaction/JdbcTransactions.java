@@ -1,5 +1,7 @@
 package dev.synod.spring.transaction;
 
+import dev.synod.spring.jdbc.Routing;
+import dev.synod.spring.jpa.SessionConnections;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +37,13 @@ public final class JdbcTransactions {
     public static boolean isActiveIn(DataSource database) {
         return TransactionSynchronizationManager.getResource(database) instanceof ConnectionHolder holder
                 && hasTransaction(database, holder);
+    }
+
+    /** Whether the thread's transaction has no connection yet, so that the application may still choose its tenant. */
+    public static boolean mayStillRoute(DataSource database) {
+        return TransactionSynchronizationManager.getResource(database) instanceof ConnectionHolder holder
+                && (SessionConnections.isPutOff(database) || isUnused(holder.getConnection()))
+                && Routing.isPossible(database);
     }
 
     private static boolean hasTransaction(DataSource database, ConnectionHolder holder) {

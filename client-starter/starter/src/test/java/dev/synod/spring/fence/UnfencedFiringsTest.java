@@ -72,6 +72,26 @@ class UnfencedFiringsTest {
         });
     }
 
+    /** MariaDB commits before it truncates a table. */
+    @Test
+    @ExtendWith(MariaDb.class)
+    void aRowThatWasCommittedBeforeTheEndDoesNotCountAsTheWork() {
+        on(MariaDb.shared()).run(application -> {
+            var jdbc = application.getBean(JdbcTemplate.class);
+            jdbc.execute("create table if not exists staging (id int)");
+            Runnable failing = () -> {
+                jdbc.execute("truncate table staging");
+                throw new IllegalStateException("no file");
+            };
+
+            assertThatThrownBy(() -> attempt(application, new Attempt(job, 1, true), failing)).hasMessage("no file");
+            attempt(application, new Attempt(job, 2, true), () -> worked.add("second"));
+            attempt(application, new Attempt(job, 3, true), () -> worked.add("third"));
+
+            assertThat(worked).containsExactly("second");
+        });
+    }
+
     @Test
     void anAttemptThatWakesAfterTheRowIsDeletedDoesNotWork() {
         on(Postgres.shared()).run(application -> {
