@@ -13,8 +13,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
@@ -35,6 +37,7 @@ public final class GuardRowSweeper implements AutoCloseable {
     private final Ports ports;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
     private volatile Optional<Timers.Timer> next = Optional.empty();
+    private volatile Set<Long> held = Set.of();
     private volatile boolean isClosed;
 
     /** What it uses. A sweep blocks one of the threads. */
@@ -60,10 +63,11 @@ public final class GuardRowSweeper implements AutoCloseable {
 
     private void sweep() {
         try {
+            var lasting = lastingTokens();
             var used = guards.stream().filter(FenceGuard::isUsed).map(FenceGuard::table).toList();
             if (!used.isEmpty() && ports.session().session().filter(this::hasLevel).isPresent()) {
                 used.forEach(table -> databases(table.dataSource())
-                        .forEach(database -> sweep(new Table(database, table.schema(), table.name()))));
+                        .forEach(database -> sweep(new Table(database, table.schema(), table.name()), lasting)));
             }
         } catch (SynodException.Refused refused) {
             warn(refused, "Grant elections:stand for the name of this process");
@@ -72,6 +76,15 @@ public final class GuardRowSweeper implements AutoCloseable {
         } finally {
             sweepAfter(PERIOD);
         }
+    }
+
+    /** Those of the leases that this process had at the last sweep too. The rows of the others are young. */
+    private List<Long> lastingTokens() {
+        var before = held;
+        held = ports.session().tenures().stream()
+                .map(tenure -> tenure.lease().fencingToken())
+                .collect(Collectors.toSet());
+        return held.stream().filter(before::contains).toList();
     }
 
     /** To read the level needs an operator's right. This report needs that level, and is for a key that nobody owns. */
@@ -103,13 +116,10 @@ public final class GuardRowSweeper implements AutoCloseable {
         return Routing.hasTargets(database) ? Routing.targets(database).stream() : Stream.of(database);
     }
 
-    private void sweep(Table table) {
+    private void sweep(Table table, List<Long> lasting) {
         var rows = new OldRows(table);
         try {
-            rows.keep(ports.session().tenures().stream()
-                    .filter(tenure -> tenure.age().compareTo(PERIOD) >= 0)
-                    .map(tenure -> tenure.lease().fencingToken())
-                    .toList());
+            rows.keep(lasting);
             var after = Optional.of("");
             while (after.isPresent() && !isClosed) {
                 after = rows.removeAfter(after.get());
