@@ -164,14 +164,15 @@ class ProblemsTest {
         assertThat(codes(problems())).containsExactly("little-room-for-events");
     }
 
-    /** The topic has a cursor that holds nothing, so only its newest event must stay. */
+    /** A cursor passes the event. Without one, the whole topic would give way. */
     private Answer<Outcome> publishLarge(SessionId session, int topic) {
         var draft = new EventDraft("t", Optional.empty(), new EventContent.Json(new byte[250_000]), List.of());
         var name = new TopicName("t" + topic);
-        var read = new Command.PutCursor(name, new ConsumerName("reader"), 0, Command.Rewind.IGNORED);
-        submit(new Command.SetCursor(
-                read, Optional.of(false), Optional.empty(), Optional.empty(), Optional.empty()));
-        return submit(new Command.Publish(session, name, List.of(draft), Optional.empty()));
+        var answer = submit(new Command.Publish(session, name, List.of(draft), Optional.empty()));
+        for (int sequence = 1; sequence <= 3; sequence++) { // one beyond the end is refused
+            submit(new Command.PutCursor(name, new ConsumerName("reader"), sequence, Command.Rewind.IGNORED));
+        }
+        return answer;
     }
 
     private Answer<Outcome> submit(Command command) {

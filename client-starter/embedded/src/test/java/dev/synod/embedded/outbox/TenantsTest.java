@@ -30,7 +30,7 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
-/** Does a relay look wherever the transaction of a tenant leaves its events? Callers leave all of them to it. */
+/** Does a relay find the events that the transaction of a tenant leaves? Callers leave all of them to it. */
 @Timeout(120)
 class TenantsTest {
 

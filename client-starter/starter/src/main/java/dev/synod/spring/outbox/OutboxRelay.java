@@ -90,7 +90,7 @@ final class OutboxRelay {
 
     private void locate(Connection connection) throws SQLException {
         if (!isLocated()) {
-            if (OutboxTable.autoCommitting(connection, () -> OutboxTable.isOfReplica(connection))) {
+            if (OutboxTable.autoCommitting(connection, () -> OutboxTable.isOfStandby(connection))) {
                 return;
             }
             table = OutboxTable.autoCommitting(connection, () -> table.asFoundBy(connection));

@@ -84,8 +84,8 @@ public final class OutboxTable {
         return String.valueOf(connection.getMetaData().getURL());
     }
 
-    /** Whether the connection leads to a replica, whose rows are those of its primary. */
-    static boolean isOfReplica(Connection connection) throws SQLException {
+    /** Whether the connection leads to a standby, whose rows are those of its primary. */
+    static boolean isOfStandby(Connection connection) throws SQLException {
         var sql = switch (Product.of(connection)) {
             case POSTGRESQL -> "select pg_is_in_recovery()";
             case MYSQL, MARIADB -> "select @@read_only <> 0";
