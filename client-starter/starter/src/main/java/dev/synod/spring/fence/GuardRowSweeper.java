@@ -10,7 +10,6 @@ import dev.synod.client.Timers;
 import dev.synod.spring.jdbc.Routing;
 import dev.synod.spring.jdbc.Table;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -93,7 +92,7 @@ public final class GuardRowSweeper implements AutoCloseable {
         var report = new KeyReport(
                 none,
                 Optional.of(1L),
-                Optional.of(Instant.EPOCH.toString()),
+                Optional.of("1970-01-01T00:00:00Z"),
                 Optional.of("taken"),
                 Optional.empty(),
                 Optional.empty());

@@ -8,8 +8,8 @@
  * written. If holders stored their tokens only at the end, the next one could read too early. {@link IdleLimit} ends
  * that wait.
  *
- * <p>Door: {@link FenceGuard}, {@link FenceFilter}, {@link GuardRowSweeper}. Imports: {@code spring}, {@code spring.aop},
- * {@code spring.jdbc}, {@code spring.transaction}, {@code client}, Spring's JDBC, JPA and web.
+ * <p>Door: {@link FenceGuard}, {@link FenceFilter}, {@link GuardRowSweeper}. Imports: {@code spring}, {@code
+ * spring.aop}, {@code spring.jdbc}, {@code spring.transaction}, {@code client}, Spring's JDBC, JPA and web.
  *
  * <p>Read first: {@link FenceGuard}, then {@link GuardRow}.
  */
