@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -88,8 +89,8 @@ class OwnConnectionsTest {
 
         @Bean(defaultCandidate = false)
         @SynodDataSource
-        DataSource synodDatabase(Environment settings) {
-            return new DriverManagerDataSource(settings.getRequiredProperty("log"));
+        DataSource synodDatabase(@Value("${locks.url}") String url, @Value("${locks.password}") String password) {
+            return new DriverManagerDataSource(url, "shop", password);
         }
     }
 
@@ -137,8 +138,8 @@ class OwnConnectionsTest {
         refusal(url, type, SHOP, password, ALONE).contains("synod.client.database.url", "@SynodDataSource");
 
         locks(url, type, SHOP, password, ALONE, "synod.client.database.password=${spring.datasource.password}");
-        var log = "log=" + url + ";USER=shop;PASSWORD=first";
-        try (var branch = Branch.start(url, List.of(Marked.class), type, SHOP, password, ALONE, log)) {
+        try (var branch = Branch.start(
+                url, List.of(Marked.class), type, SHOP, password, ALONE, "locks.url=" + url, "locks.password=first")) {
             locks(branch);
         }
     }
