@@ -51,9 +51,9 @@ import org.springframework.core.annotation.AliasFor;
  * <p>If a listener calls the method after a commit, give the method {@code Propagation.REQUIRES_NEW}. One that would
  * write to the finished transaction fails before it begins, and one without {@code @Transactional} runs outside it.
  *
- * <p>A transaction under a lock that is known to be lost is rolled back. But a holder may pause after that check, and
- * commit when another instance already has the lock. {@link Fenced} rejects such a write to the database. Other systems
- * have to compare the fencing token themselves.
+ * <p>The annotation rolls a transaction back if its lock is known to be lost. It does not protect against a holder that
+ * pauses after that check, and commits when another instance has the lock. {@link Fenced} rejects such a write to the
+ * database. Other systems have to compare the fencing token themselves.
  */
 @Documented
 @Reflective(MethodHints.class)

@@ -38,8 +38,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  * lost by then, the method does not begin, and {@code otherwise} applies. As with {@link DistributedLock}, a call fails
  * if it returns a response whose body is computed later.
  *
- * <p>The call's transactions are rolled back if the lead is known to be lost. An instance that pauses after that check
- * may wake up when another one already leads. {@link Fenced} rejects its late writes.
+ * <p>The annotation rolls the call's transactions back if the lead is known to be lost. It does not protect against an
+ * instance that pauses after that check, and wakes up when another one has the lead. {@link Fenced} rejects its writes.
  */
 @Documented
 @Reflective(MethodHints.class)

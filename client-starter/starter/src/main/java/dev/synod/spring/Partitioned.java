@@ -28,8 +28,8 @@ import org.springframework.core.annotation.AliasFor;
  * <p>An instance takes keys from the moment the application is ready. The first call waits until it has its share, at
  * most {@code synod.client.leader-wait}. With a cron schedule, each key gets each firing once, also if it moves then.
  *
- * <p>The call's transactions are rolled back if the key is known to be lost. An instance that pauses after that check
- * may wake up when another one owns the key. {@link Fenced} rejects its late writes.
+ * <p>The annotation rolls the call's transactions back if the key is known to be lost. It does not protect against an
+ * instance that pauses after that check, and wakes up when another one has the key. {@link Fenced} rejects its writes.
  */
 @Documented
 @Reflective(MethodHints.class)

@@ -93,7 +93,7 @@ class SynodClientConfiguration {
     }
 
     private static SynodClient embedded(ApplicationContext context, DefaultListableBeanFactory beans) {
-        Replicas.refuseOnCloudPlatform(
+        LoneInstance.refuseOnCloudPlatform(
                 context,
                 "synod.client.mode is embedded",
                 "Run a Synod cluster, set synod.client.endpoints, and remove synod.client.mode.");
@@ -116,12 +116,12 @@ class SynodClientConfiguration {
         var remedy = "Set spring.datasource.url to a database that all instances share.";
         switch (database.reach()) {
             case PROCESS -> {
-                Replicas.refuseOnCloudPlatform(context, "Synod's database is in this process's memory", remedy);
+                LoneInstance.refuseOnCloudPlatform(context, "Synod's database is in this process's memory", remedy);
                 LOG.warn("Synod's database is in memory: this process has a cluster of its own, for development and"
                         + " tests only. {}", remedy);
             }
             case MACHINE -> {
-                Replicas.refuseInContainer(context, "Synod's database is an H2 file", remedy);
+                LoneInstance.refuseInContainer(context, "Synod's database is an H2 file", remedy);
                 LOG.info("Synod's database is an H2 file: only the instances on this machine that open the same file"
                         + " share locks, jobs and events");
             }

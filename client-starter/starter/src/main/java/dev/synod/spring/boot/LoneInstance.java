@@ -14,9 +14,9 @@ import org.springframework.core.env.Environment;
  * Stops the start if other instances are likely, and would not share this one's state. Platforms run several, at least
  * during a deployment. Tests may run there too, as in a CI.
  */
-final class Replicas {
+final class LoneInstance {
 
-    private Replicas() {}
+    private LoneInstance() {}
 
     /** @param cause why no other instance shares this one's state */
     static void refuseOnCloudPlatform(ApplicationContext context, String cause, String remedy) {
