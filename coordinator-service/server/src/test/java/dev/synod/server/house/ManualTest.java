@@ -34,6 +34,7 @@ class ManualTest {
             "client-starter/embedded/src/test/java/dev/synod/embedded/migration/Release.java",
             "client-starter/processes/src/test/java/dev/synod/spring/container/SynodContainerIT.java",
             "client-starter/processes/src/test/java/dev/synod/spring/boot/PlainProgram.java",
+            "client-starter/database/src/test/java/dev/synod/spring/database/OwnConnectionsTest.java",
             "client-starter/kotlin/src/test",
             "docs/workers");
 
