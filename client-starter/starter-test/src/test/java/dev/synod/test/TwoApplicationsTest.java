@@ -245,6 +245,7 @@ class TwoApplicationsTest {
     @ValueSource(strings = {"dev.synod.test.TwoApplicationsTest.Unnamed.close", "dev.synod.test.old.Settler.settle"})
     void aRenamedJobStopsTheStartWhileInstancesRunItUnderItsFormerName(String former) {
         var earlier = start(Earlier.class, "billing", "job=" + former);
+        timers.advance(Duration.ofHours(1));
 
         assertThatThrownBy(() -> start(Unnamed.class, "billing"))
                 .rootCause()
@@ -257,12 +258,14 @@ class TwoApplicationsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "dev.synod.test.old.Settler.settle, 0 30 * * * *",
-        "dev.synod.test.old.Mailer.send, 0 0 * * * *",
-        "com.example.Settler.settle, 0 0 * * * *"
+        "billing, dev.synod.test.old.Settler.settle, 0 30 * * * *",
+        "billing, dev.synod.test.old.Mailer.send, 0 0 * * * *",
+        "billing, com.example.Settler.settle, 0 0 * * * *",
+        "shipping, dev.synod.test.old.Settler.settle, 0 0 * * * *"
     })
-    void anotherJobIsNotTakenForItsFormerName(String other, String cron) {
-        start(Earlier.class, "billing", "job=" + other, "cron=" + cron);
+    void anotherJobIsNotTakenForItsFormerName(String application, String other, String cron) {
+        start(Earlier.class, application, "job=" + other, "cron=" + cron);
+        timers.advance(Duration.ofHours(1));
 
         assertThat(start(Unnamed.class, "billing").context().isRunning()).isTrue();
     }

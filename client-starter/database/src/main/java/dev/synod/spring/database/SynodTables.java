@@ -69,12 +69,18 @@ record SynodTables(LogDatabase log, Optional<DataSource> application, Environmen
             boolean isAskedFor = TableSet.modeOfAll(settings).isPresent();
             if ((lacksLog || isAskedFor) && mayCreate(DatabaseKind.of(database), settings, context)) {
                 creating(() -> createOfFeatures(database, settings));
-            } else if (lacksLog && hasMigrations(context)) {
+            } else if (lacksLog && hasMigrations(context) && !getsLogElsewhere(context)) {
                 throw new InvalidSettingException(
                         "the migrations have not created Synod's tables, so a deployment would not start",
                         UnusableDatabaseException.CREATE_TABLES);
             }
         });
+    }
+
+    /** In another database, or from an administrator. */
+    private static boolean getsLogElsewhere(ApplicationContext context) {
+        return context.getBeanNamesForAnnotation(SynodDataSource.class).length > 0
+                || TableSet.modeOfAll(context.getEnvironment()).equals(Optional.of(DatabaseInitializationMode.NEVER));
     }
 
     private static boolean hasScripts(DataSource database) {

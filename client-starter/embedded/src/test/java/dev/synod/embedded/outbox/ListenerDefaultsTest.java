@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.synod.api.event.Cursor;
+import dev.synod.api.event.Event;
 import dev.synod.embedded.EmbeddedCluster;
 import dev.synod.spring.CausalListener;
 import dev.synod.spring.jdbc.TableInitializer;
 import dev.synod.spring.listener.SynodListenerAutoConfiguration;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -114,6 +116,43 @@ class ListenerDefaultsTest {
                 return connection;
             }
         });
+    }
+
+    @Test
+    void soItIsWithADataSourceOfTheApplicationsOwn() {
+        var own = (DataSource) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {DataSource.class},
+                (proxy, method, arguments) -> method.invoke(database, arguments));
+
+        assertInCluster(new LazyConnectionDataSourceProxy(own));
+    }
+
+    @Test
+    void aListenerMayChooseItsTenantsSchemaByAStatement() {
+        jdbc.execute("create schema north");
+        try (var shop = start(database, OfTenant.class)) {
+            placeAndAwait(shop, "north", 1);
+
+            assertThat(storeOf("north")).isEqualTo(Cursor.Store.database);
+            assertThat(invoices()).hasSize(1);
+        }
+    }
+
+    static class OfTenant {
+
+        private final JdbcTemplate jdbc;
+
+        OfTenant(JdbcTemplate jdbc) {
+            this.jdbc = jdbc;
+        }
+
+        @CausalListener(topic = "orders", name = "north")
+        @Transactional
+        public void on(Event event) {
+            jdbc.execute("set schema north");
+            jdbc.update("insert into public.invoice values (1)");
+        }
     }
 
     @Test

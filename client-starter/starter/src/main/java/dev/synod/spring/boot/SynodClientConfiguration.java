@@ -254,7 +254,8 @@ class SynodClientConfiguration {
             SynodProperties settings,
             BeanFactory beans) {
         var packages = AutoConfigurationPackages.has(beans) ? AutoConfigurationPackages.get(beans) : List.<String>of();
-        var renamed = new RenamedJobs(beans.getBean(SynodClient.class), names.naming(), packages);
+        var application = HostProcessName.application(beans.getBean(Environment.class));
+        var renamed = new RenamedJobs(beans.getBean(SynodClient.class), names.naming(), application, packages);
         return new NamesLifecycle(names, advice, others, renamed, settings.start());
     }
 
@@ -313,8 +314,11 @@ class SynodClientConfiguration {
             if (said != null) {
                 return said;
             }
-            var application = environment.getProperty("spring.application.name", "application");
-            return of(application + "-" + host(), ProcessHandle.current().pid());
+            return of(application(environment) + "-" + host(), ProcessHandle.current().pid());
+        }
+
+        static String application(Environment environment) {
+            return environment.getProperty("spring.application.name", "application");
         }
 
         /** In a container, where the process id is 1, the host name differs already. */

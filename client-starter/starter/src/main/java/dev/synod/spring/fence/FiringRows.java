@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -129,7 +130,7 @@ final class FiringRows {
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
             public void beforeCommit(boolean readOnly) {
-                jdbc.update(insertion(), run.job(), run.firing());
+                jdbc.update(insertion(table), run.job(), run.firing());
             }
         });
         return call.proceed();
@@ -139,8 +140,9 @@ final class FiringRows {
      * The same for a method without a guard row, if the database has the table. Its transaction inserts the row first,
      * and so waits for an earlier attempt that is still at work.
      *
-     * <p>The row is unfinished until the method has returned. Spring commits after a checked exception, and MySQL
-     * before a statement such as {@code TRUNCATE}. The next attempt must not take such a row for the work.
+     * <p>The row counts only if the method has returned, but Spring also commits after a checked exception. So in
+     * PostgreSQL, an exception deletes it. The others also commit before a statement such as {@code TRUNCATE}, so there
+     * it is unfinished until the end.
      */
     @Nullable Object proceedUnfenced(MethodInvocation call, Method method) throws Throwable {
         var run = rowOf(call, method).orElse(null);
@@ -154,19 +156,41 @@ final class FiringRows {
         }
         // The row is also missing if a later attempt has succeeded, and has deleted it.
         CurrentLease.ofCalls().forEach(CommitGuard::requireNotLost);
-        var result = call.proceed();
+        var own = Objects.requireNonNull(jdbc.execute(definition::qualifiedFor)); // the method may choose a schema
+        boolean isFinished = Objects.requireNonNull(jdbc.execute(FiringRows::commitsOnlyAtTheEnd));
+        var result = isFinished ? proceedOrDelete(call, own, run) : call.proceed();
         TransactionEnd.requireCommit(() -> MisusedAnnotationException.named(method));
-        deleteUnfinished(run);
-        jdbc.update(insertion(), run.job(), run.firing());
+        if (!isFinished) {
+            deleteUnfinished(own, run);
+            jdbc.update(insertion(own), run.job(), run.firing());
+        }
         return result;
     }
 
-    private boolean replacesUnfinished(Row run) {
-        return deleteUnfinished(run) && insert(run) == Insert.NEW;
+    /** A success then reads nothing: with SERIALIZABLE, PostgreSQL would see conflicts between different jobs. */
+    private static boolean commitsOnlyAtTheEnd(Connection connection) throws SQLException {
+        return Product.of(connection) == Product.POSTGRESQL;
     }
 
-    private boolean deleteUnfinished(Row run) {
-        return jdbc.update("delete from " + table + ROW + " and " + IS_UNFINISHED, run.job(), run.firing()) > 0;
+    private @Nullable Object proceedOrDelete(MethodInvocation call, String own, Row run) throws Throwable {
+        try {
+            return call.proceed();
+        } catch (Throwable failed) {
+            try {
+                jdbc.update("delete from " + own + ROW, run.job(), run.firing());
+            } catch (DataAccessException aborted) { // the transaction cannot commit, so neither can the row
+                LOG.debug("the row of the run {} of {} ends with its transaction", run.firing(), run.job(), aborted);
+            }
+            throw failed;
+        }
+    }
+
+    private boolean replacesUnfinished(Row run) {
+        return deleteUnfinished(table, run) && insert(run) == Insert.NEW;
+    }
+
+    private boolean deleteUnfinished(String from, Row run) {
+        return jdbc.update("delete from " + from + ROW + " and " + IS_UNFINISHED, run.job(), run.firing()) > 0;
     }
 
     private enum Insert {
@@ -194,7 +218,9 @@ final class FiringRows {
         }
         var before = connection.setSavepoint(); // in PostgreSQL, an error would end the transaction
         var result = Insert.NEW;
-        var insertion = "insert into " + table + " (job, firing, committed_at) values (?, ?, " + UNFINISHED + ")";
+        var insertion = commitsOnlyAtTheEnd(connection)
+                ? insertion(table)
+                : "insert into " + table + " (job, firing, committed_at) values (?, ?, " + UNFINISHED + ")";
         try (var statement = connection.prepareStatement(insertion)) {
             statement.setString(1, run.job());
             statement.setString(2, run.firing());
@@ -240,8 +266,8 @@ final class FiringRows {
         return method.getReturnType() == Optional.class ? Optional.empty() : null;
     }
 
-    private String insertion() {
-        return "insert into " + table + " (job, firing) values (?, ?)";
+    private static String insertion(String into) {
+        return "insert into " + into + " (job, firing) values (?, ?)";
     }
 
     private boolean exists(Row run) {

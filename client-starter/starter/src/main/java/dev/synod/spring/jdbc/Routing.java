@@ -12,9 +12,20 @@ import org.springframework.util.ClassUtils;
 /** Tells whether the connections of a {@code DataSource} lead to several places, such as those of tenants. */
 public final class Routing {
 
+    /** The packages of Spring, of pools and of drivers. Any other class may choose a tenant, or hide one that does. */
+    private static final List<String> PLAIN = List.of(
+            "org.springframework.",
+            "com.zaxxer.hikari.",
+            "org.apache.tomcat.",
+            "org.apache.commons.dbcp2.",
+            "org.postgresql.",
+            "org.h2.",
+            "org.mariadb.",
+            "com.mysql.");
+
     private Routing() {}
 
-    /** Whether it is one of Spring's routing ones, or the application has overridden how it gives connections. */
+    /** Whether it is one of Spring's routing ones, or gives its connections in a way that Synod does not know. */
     public static boolean isPossible(DataSource database) {
         return hasTargets(database) || isOverridden(database);
     }
@@ -29,11 +40,8 @@ public final class Routing {
         if (method == null) {
             return true; // a native image does not tell
         }
-        var giver = method.getDeclaringClass();
-        var parent = giver.getSuperclass();
-        if (parent != null
-                && DataSource.class.isAssignableFrom(parent)
-                && !parent.getPackageName().equals(giver.getPackageName())) {
+        var giver = method.getDeclaringClass().getName();
+        if (PLAIN.stream().noneMatch(giver::startsWith)) {
             return true;
         }
         var target = database instanceof DelegatingDataSource proxy ? proxy.getTargetDataSource() : null;
@@ -43,12 +51,20 @@ public final class Routing {
     /** The present targets of one of Spring's routing ones; none for any other. */
     public static List<DataSource> targets(DataSource database) {
         return routerIn(database).stream()
-                .flatMap(router -> Stream.concat(
-                        Stream.ofNullable(router.getResolvedDefaultDataSource()),
-                        router.getResolvedDataSources().values().stream()))
+                .flatMap(Routing::resolved)
                 .flatMap(target -> hasTargets(target) ? targets(target).stream() : Stream.of(target))
                 .distinct()
                 .toList();
+    }
+
+    private static Stream<DataSource> resolved(AbstractRoutingDataSource router) {
+        try {
+            return Stream.concat(
+                    Stream.ofNullable(router.getResolvedDefaultDataSource()),
+                    router.getResolvedDataSources().values().stream());
+        } catch (IllegalStateException unresolved) {
+            return Stream.empty(); // the application keeps its targets itself
+        }
     }
 
     private static Optional<AbstractRoutingDataSource> routerIn(DataSource database) {

@@ -1,5 +1,6 @@
 package dev.synod.spring.jdbc;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
 import javax.sql.DataSource;
@@ -37,6 +38,13 @@ public record Table(DataSource dataSource, TableSchema schema, String name) {
     /** The name in SQL. */
     public String qualified() {
         return schema.qualify(name);
+    }
+
+    /** The table that a connection finds, by a name that still means it when the application has changed the schema. */
+    public String qualifiedFor(Connection connection) throws SQLException {
+        return schema.name().isPresent()
+                ? qualified()
+                : TableSchema.foundBy(connection, name).map(found -> found + "." + name).orElse(name);
     }
 
     /** The schema's name, for a message about a missing table. */

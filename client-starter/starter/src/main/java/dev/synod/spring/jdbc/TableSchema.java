@@ -65,6 +65,23 @@ public final class TableSchema {
         }
     }
 
+    /** The schema in which a connection finds a table, as it is written in SQL. */
+    public static Optional<String> foundBy(Connection connection, String table) throws SQLException {
+        var product = Product.of(connection);
+        if (product == Product.POSTGRESQL) { // it searches several
+            try (var query = connection.prepareStatement(
+                    "select relnamespace::regnamespace::text from pg_class where oid = to_regclass(?)")) {
+                query.setString(1, table);
+                var rows = query.executeQuery();
+                return rows.next() ? Optional.of(rows.getString(1)) : Optional.empty();
+            }
+        }
+        var quote = product.isLikeMySql() ? "`" : "\"";
+        var schema = connection.getSchema(); // the drivers for MySQL call it a catalog, unless they are told otherwise
+        return Optional.ofNullable(schema == null ? connection.getCatalog() : schema)
+                .map(name -> quote + name.replace(quote, quote + quote) + quote);
+    }
+
     /** False if the database does not answer. */
     private boolean lacks(String table, DataSource database) {
         return new Table(database, this, table).state("1") == Table.State.MISSING;

@@ -1,6 +1,7 @@
 package dev.synod.spring.job;
 
 import dev.synod.api.Job;
+import dev.synod.api.Run;
 import dev.synod.client.Naming;
 import dev.synod.client.SynodClient;
 import dev.synod.client.SynodException;
@@ -21,9 +22,10 @@ import org.springframework.util.StringUtils;
  * Finds a job without a name whose class or method was renamed, while other instances still run it under the former
  * name. Each firing would run under both.
  *
- * @param packages those of the application. The jobs of other applications have names that begin with others
+ * @param application with which the names of its sessions begin by default
+ * @param packages those of the application, with which the default names of its jobs begin
  */
-public record RenamedJobs(SynodClient client, Naming naming, List<String> packages) {
+public record RenamedJobs(SynodClient client, Naming naming, String application, List<String> packages) {
 
     private static final Logger LOG = LoggerFactory.getLogger(RenamedJobs.class);
 
@@ -44,16 +46,21 @@ public record RenamedJobs(SynodClient client, Naming naming, List<String> packag
         return annotation != null && annotation.value().isEmpty();
     }
 
-    /** The jobs that other instances run, and whose methods this one lacks. */
+    /** The jobs that other instances of the application run, and whose methods this one lacks. */
     private List<Job> othersIn(String root, Set<String> own) {
         try {
             return client.jobs(naming.job(root + ".")).stream()
                     .filter(other -> other.instances() > 0 && !own.contains(written(other)) && !exists(written(other)))
+                    .filter(other -> other.newest().filter(this::isOfApplication).isPresent())
                     .toList();
         } catch (SynodException failed) { // Synod is away, or the token may not read jobs
             LOG.debug("the names of jobs are not compared with earlier ones: {}", failed.getMessage());
             return List.of();
         }
+    }
+
+    private boolean isOfApplication(Run run) {
+        return run.session().startsWith(application + "-");
     }
 
     /** A profile may leave a bean out. A name may end with that of its bean. */

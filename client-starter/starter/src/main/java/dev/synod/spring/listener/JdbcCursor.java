@@ -55,7 +55,10 @@ final class JdbcCursor implements CausalCursor {
 
     private final DataSource dataSource;
     private final Table definition;
-    private final String table;
+
+    /** From the first take on, with its schema: the work may choose another one. */
+    private volatile String table;
+
     private final JdbcTemplate jdbc;
     private final PlatformTransactionManager transactions;
     private final SharedTransaction shared = new SharedTransaction();
@@ -165,6 +168,9 @@ final class JdbcCursor implements CausalCursor {
     private Optional<Row> raise(Reader reader, long first) {
         long token = reader.fencingToken();
         try {
+            if (!Routing.isPossible(dataSource)) {
+                table = Objects.requireNonNull(jdbc.execute(definition::qualifiedFor));
+            }
             jdbc.update(
                     "update " + table + " set token = ?"
                             + " where topic = ? and name = ? and (token < 1 or token between ? and ?)",

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.ToLongFunction;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -63,20 +62,9 @@ public final class OutboxTable {
         query(connection, "select 1 from " + rows + " where 1 = 0", none -> true);
         return schema().name().isPresent()
                 ? this
-                : schemaOf(connection).map(name -> new OutboxTable(dataSource(), TableSchema.named(name))).orElse(this);
-    }
-
-    /** The schema in which a connection finds the tables, as it is written in SQL. */
-    static Optional<String> schemaOf(Connection connection) throws SQLException {
-        var product = Product.of(connection);
-        if (product == Product.POSTGRESQL) { // it searches several
-            var sql = "select relnamespace::regnamespace::text from pg_class where oid = to_regclass('" + TABLE + "')";
-            return query(connection, sql, row -> row.getString(1)).stream().findFirst();
-        }
-        var quote = product.isLikeMySql() ? "`" : "\"";
-        var schema = connection.getSchema(); // the drivers for MySQL call it a catalog, unless they are told otherwise
-        return Optional.ofNullable(schema == null ? connection.getCatalog() : schema)
-                .map(name -> quote + name.replace(quote, quote + quote) + quote);
+                : TableSchema.foundBy(connection, TABLE)
+                        .map(name -> new OutboxTable(dataSource(), TableSchema.named(name)))
+                        .orElse(this);
     }
 
     /** Tells databases apart without a statement. */

@@ -2,6 +2,7 @@ package dev.synod.spring.outbox;
 
 import dev.synod.client.Timers;
 import dev.synod.spring.jdbc.Routing;
+import dev.synod.spring.jdbc.TableSchema;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -107,7 +108,7 @@ final class Relays {
             return own.or(() -> there.stream().findFirst());
         }
         // Tenants may have a user and a schema each, and no right to another one.
-        var schema = OutboxTable.schemaOf(connection);
+        var schema = TableSchema.foundBy(connection, OutboxTable.TABLE);
         return there.stream()
                 .filter(relay -> relay.table().schema().name().equals(schema))
                 .findFirst()

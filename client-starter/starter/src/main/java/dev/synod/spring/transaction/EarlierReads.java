@@ -96,7 +96,8 @@ public final class EarlierReads {
             } else if (isOlderThanGrant) {
                 throw new IllegalStateException("the lock is acquired in a transaction that has already used the"
                         + " database, with REPEATABLE READ (the default of MySQL and MariaDB) or a stricter isolation."
-                        + " It would not see what the last holder has committed. " + REMEDY + ". Or use READ"
+                        + " A transactional job has, for the row of its firing. It would not see what the last holder"
+                        + " has committed. " + REMEDY + ". Or use READ"
                         + " COMMITTED: spring.datasource.hikari.transaction-isolation=TRANSACTION_READ_COMMITTED");
             }
         }

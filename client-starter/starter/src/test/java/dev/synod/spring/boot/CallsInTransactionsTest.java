@@ -85,7 +85,7 @@ class CallsInTransactionsTest {
 
     private void with(Trial trial) {
         CallEndTest.application(cluster, published)
-                .withPropertyValues("spring.datasource.generate-unique-name=true")
+                .withPropertyValues("spring.datasource.generate-unique-name=true", "synod.client.outbox.enabled=false")
                 .withConfiguration(AutoConfigurations.of(
                         DataSourceAutoConfiguration.class,
                         DataSourceTransactionManagerAutoConfiguration.class,

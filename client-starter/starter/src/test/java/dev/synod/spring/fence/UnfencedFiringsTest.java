@@ -27,7 +27,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Does a transactional job without a fence commit once if its attempts overlap, and run without the table? */
 @Timeout(60)
@@ -141,6 +144,40 @@ class UnfencedFiringsTest {
             });
 
             assertThat(worked).containsExactly("NORTH");
+        });
+    }
+
+    @Test
+    void aJobMayChooseItsTenantsSchemaByAStatement() {
+        on(Postgres.shared()).run(application -> {
+            var jdbc = application.getBean(JdbcTemplate.class);
+            Runnable work = () -> {
+                jdbc.execute("set local search_path = information_schema");
+                worked.add("done");
+            };
+
+            attempt(application, new Attempt(job, 1, true), work);
+            attempt(application, new Attempt(job, 2, true), work);
+
+            assertThat(worked).containsExactly("done");
+        });
+    }
+
+    /** PostgreSQL would see conflicts between all jobs that read the table. */
+    @Test
+    void aSerializableJobLocksNothingOfTheTableForReading() {
+        on(Postgres.shared()).run(application -> {
+            var jdbc = application.getBean(JdbcTemplate.class);
+            var serializable = new TransactionTemplate(application.getBean(PlatformTransactionManager.class));
+            serializable.setIsolationLevel(TransactionDefinition.ISOLATION_SERIALIZABLE);
+
+            serializable.executeWithoutResult(status -> {
+                attempt(application, new Attempt(job, 1, true), () -> worked.add("done"));
+
+                var read = "select count(*) from pg_locks where mode = 'SIReadLock' and pid = pg_backend_pid()";
+                assertThat(jdbc.queryForObject(read, Long.class)).isZero();
+            });
+            assertThat(worked).containsExactly("done");
         });
     }
 
