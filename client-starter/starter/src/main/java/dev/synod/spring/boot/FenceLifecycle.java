@@ -3,6 +3,7 @@ package dev.synod.spring.boot;
 import dev.synod.client.SynodClient;
 import dev.synod.client.SynodSession;
 import dev.synod.client.Timers;
+import dev.synod.spring.aop.PhasedLifecycle;
 import dev.synod.spring.fence.FenceGuard;
 import dev.synod.spring.fence.GuardRowSweeper;
 import java.util.Optional;

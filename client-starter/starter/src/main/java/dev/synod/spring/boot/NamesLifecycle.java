@@ -6,6 +6,7 @@ import dev.synod.client.StartPolicy;
 import dev.synod.client.SynodException;
 import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.aop.NameTemplate;
+import dev.synod.spring.aop.PhasedLifecycle;
 import dev.synod.spring.job.RenamedJobs;
 import dev.synod.spring.leader.ElectionParticipation;
 import java.util.stream.Stream;

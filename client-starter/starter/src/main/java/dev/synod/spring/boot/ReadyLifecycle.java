@@ -1,5 +1,6 @@
 package dev.synod.spring.boot;
 
+import dev.synod.spring.aop.PhasedLifecycle;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 

@@ -1,5 +1,6 @@
 package dev.synod.spring.boot;
 
+import dev.synod.spring.aop.PhasedLifecycle;
 import dev.synod.spring.schedule.Runner;
 import java.time.Duration;
 import org.springframework.boot.context.properties.bind.Binder;

@@ -4,6 +4,7 @@ import dev.synod.api.DurationText;
 import dev.synod.client.DaemonExecutor;
 import dev.synod.client.SessionKeeper;
 import dev.synod.spring.advisor.SynodAdvisors;
+import dev.synod.spring.aop.PhasedLifecycle;
 import dev.synod.spring.aop.Polling;
 import java.time.Duration;
 import java.util.List;

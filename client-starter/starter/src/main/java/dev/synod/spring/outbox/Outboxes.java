@@ -2,8 +2,8 @@ package dev.synod.spring.outbox;
 
 import dev.synod.client.Events.Publication;
 import dev.synod.client.SynodException;
+import dev.synod.spring.aop.PhasedLifecycle;
 import dev.synod.spring.boot.InvalidSettingException;
-import dev.synod.spring.boot.PhasedLifecycle;
 import dev.synod.spring.event.OutboxPort;
 import dev.synod.spring.jdbc.Product;
 import dev.synod.spring.jdbc.TableSchema;

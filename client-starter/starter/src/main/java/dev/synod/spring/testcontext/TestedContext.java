@@ -1,6 +1,6 @@
 package dev.synod.spring.testcontext;
 
-import dev.synod.spring.boot.PhasedLifecycle;
+import dev.synod.spring.aop.PhasedLifecycle;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

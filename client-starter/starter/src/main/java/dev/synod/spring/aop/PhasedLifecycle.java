@@ -1,4 +1,4 @@
-package dev.synod.spring.boot;
+package dev.synod.spring.aop;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.springframework.context.SmartLifecycle;
