@@ -143,8 +143,8 @@ class ListenerDefaultsTest {
 
         private final JdbcTemplate jdbc;
 
-        OfTenant(JdbcTemplate jdbc) {
-            this.jdbc = jdbc;
+        OfTenant(DataSource database) {
+            jdbc = new JdbcTemplate(database);
         }
 
         @CausalListener(topic = "orders", name = "north")
