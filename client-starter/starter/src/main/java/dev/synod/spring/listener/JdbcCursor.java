@@ -126,7 +126,7 @@ final class JdbcCursor implements CausalCursor {
         if (token < firsts.first()) {
             throw new StaleReaderException(reader); // the cluster was replaced since this reader got its lead
         }
-        var warning = RowWaitWarning.schedule(table, reader.name());
+        var warning = RowWaitWarning.schedule(definition.qualified(), reader.name());
         try {
             return Objects.requireNonNull(alone.execute(status -> raise(reader, firsts.first()))).stream()
                     .mapToLong(row -> row.token() == token ? row.passed() : goBack(reader, row, firsts))
