@@ -13,7 +13,7 @@ import java.util.Map;
  *     end in this process before it ends in the cluster.
  * @param start what the start does if there is no session yet
  * @param patience how long the start, or a request that needs a session, waits for one
- * @param closeTimeout how long {@link SessionKeeper#close} waits for Synod's answer
+ * @param closeTimeout how long closing the session waits for Synod's answer
  */
 public record SessionSettings(
         String process,
@@ -51,10 +51,5 @@ public record SessionSettings(
 
     public SessionSettings starting(StartPolicy start, Duration patience) {
         return new SessionSettings(process, ttl, metadata, margin, start, patience, closeTimeout);
-    }
-
-    /** The TTL less the margin, in nanoseconds. */
-    long sure() {
-        return (long) (ttl.toNanos() * (1 - margin));
     }
 }

@@ -2,7 +2,6 @@ package dev.synod.client;
 
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
-import java.util.Optional;
 
 /** Thrown if Synod rejects a request or does not answer it. */
 public abstract sealed class SynodException extends RuntimeException {
@@ -45,28 +44,6 @@ public abstract sealed class SynodException extends RuntimeException {
 
         public ProblemType type() {
             return type;
-        }
-
-        /** Whether Synod says that the hold, run or candidacy of the request, or its session, has already ended. */
-        boolean isOver() {
-            return switch (type) {
-                case SESSION_EXPIRED,
-                        NO_SUCH_SESSION,
-                        NO_SUCH_HOLD,
-                        HOLD_RELEASED,
-                        NO_SUCH_CANDIDATE,
-                        NO_SUCH_RUN,
-                        ALREADY_CLAIMED, // the run has another outcome
-                        STALE_FENCING_TOKEN -> true;
-                default -> false;
-            };
-        }
-
-        /** The number of permits with which the lock is in use, if that is why the request was refused. */
-        Optional<Integer> permitsInUse() {
-            return type == ProblemType.HOLD_CONFLICT && problem.fields().get("permits") instanceof Number permits
-                    ? Optional.of(permits.intValue())
-                    : Optional.empty();
         }
 
         /** Whether this part of the request was invalid, for example a header. */

@@ -4,7 +4,7 @@
  *
  * <p>Door: {@link Locks}, {@link Elections}, {@link Runs}, {@link Events}. Imports: {@code api}; no framework.
  *
- * <p>Read first: {@link Lease}, then {@link SynodClient}, the requests, and {@link Timers}, the clock.
+ * <p>Read first: {@link Lease}, then {@link SynodClient}, the requests.
  */
 @NullMarked
 package dev.synod.client;

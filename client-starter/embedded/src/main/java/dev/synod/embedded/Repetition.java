@@ -1,7 +1,7 @@
 package dev.synod.embedded;
 
-import dev.synod.client.Backoff;
 import dev.synod.client.SynodException;
+import dev.synod.client.internal.Backoff;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;

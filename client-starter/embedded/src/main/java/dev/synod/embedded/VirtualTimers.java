@@ -1,7 +1,7 @@
 package dev.synod.embedded;
 
 import dev.synod.client.SynodException;
-import dev.synod.client.Timers;
+import dev.synod.client.internal.Timers;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.event.PublishRequest;
 import dev.synod.client.SynodClient;
-import dev.synod.client.SynodClientContract;
+import dev.synod.client.internal.SynodClientContract;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.synod.embedded;
 
 import dev.synod.client.SynodClient;
-import dev.synod.client.SynodClientContract;
+import dev.synod.client.internal.SynodClientContract;
 import java.time.Duration;
 import org.junit.jupiter.api.Timeout;
 

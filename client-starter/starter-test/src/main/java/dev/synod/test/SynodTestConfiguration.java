@@ -1,14 +1,14 @@
 package dev.synod.test;
 
 import dev.synod.client.SynodClient;
-import dev.synod.client.Timers;
+import dev.synod.client.internal.Timers;
 import dev.synod.spring.Jobs;
-import dev.synod.spring.aop.PhasedLifecycle;
-import dev.synod.spring.boot.ClientExecutors;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import dev.synod.spring.boot.SynodProperties;
-import dev.synod.spring.schedule.SpringScheduling;
-import dev.synod.spring.testcontext.TestedContext;
+import dev.synod.spring.internal.call.PhasedLifecycle;
+import dev.synod.spring.internal.schedule.SpringScheduling;
+import dev.synod.spring.internal.testcontext.TestedContext;
+import dev.synod.spring.internal.wiring.ClientExecutors;
 import java.time.Clock;
 import java.time.ZoneId;
 import javax.sql.DataSource;

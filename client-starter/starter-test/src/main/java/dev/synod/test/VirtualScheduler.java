@@ -1,6 +1,6 @@
 package dev.synod.test;
 
-import dev.synod.client.Timers;
+import dev.synod.client.internal.Timers;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

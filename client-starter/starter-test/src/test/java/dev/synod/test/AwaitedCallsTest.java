@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.spring.CausalListener;
 import dev.synod.spring.LeaderOnly;
-import dev.synod.spring.aop.CallOrigin;
+import dev.synod.spring.internal.call.CallOrigin;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

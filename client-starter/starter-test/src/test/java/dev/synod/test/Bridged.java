@@ -1,10 +1,10 @@
 package dev.synod.test;
 
-import dev.synod.client.SessionKeeper;
-import dev.synod.client.SessionLocks;
 import dev.synod.client.SessionSettings;
 import dev.synod.client.SynodClient;
 import dev.synod.client.SynodException;
+import dev.synod.client.internal.SessionKeeper;
+import dev.synod.client.internal.SessionLocks;
 import dev.synod.spring.adapter.ThreadLocks;
 import java.time.Duration;
 import java.util.concurrent.Callable;

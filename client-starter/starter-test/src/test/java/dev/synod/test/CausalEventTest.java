@@ -9,7 +9,7 @@ import dev.synod.api.event.Event;
 import dev.synod.client.CausalContextHolder;
 import dev.synod.client.Events;
 import dev.synod.spring.CausalEvent;
-import dev.synod.spring.aop.KeyNames;
+import dev.synod.spring.internal.call.KeyNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

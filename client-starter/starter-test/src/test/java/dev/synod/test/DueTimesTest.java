@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.api.Firing;
 import dev.synod.api.StartRunRequest;
-import dev.synod.client.Timers;
+import dev.synod.client.internal.Timers;
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.aop.CurrentLease;

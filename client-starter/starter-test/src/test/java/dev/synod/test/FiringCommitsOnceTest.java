@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.api.Run;
+import dev.synod.client.Runs.ClaimedRun;
 import dev.synod.spring.DistributedLock;
 import dev.synod.spring.Fenced;
 import dev.synod.spring.Jobs;
 import dev.synod.spring.OncePerCluster;
-import dev.synod.spring.aop.CurrentLease;
+import dev.synod.spring.internal.lease.ThreadLeases;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -208,7 +209,7 @@ class FiringCommitsOnceTest {
         }
 
         private void write() {
-            var firing = CurrentLease.innermostRun().orElseThrow().firing();
+            var firing = ThreadLeases.innermost(ClaimedRun.class).orElseThrow().firing();
             jdbc.update("insert into settled values (?)", firing.toString());
             atTheEnd.run();
         }

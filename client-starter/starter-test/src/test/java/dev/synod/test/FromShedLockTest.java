@@ -3,7 +3,7 @@ package dev.synod.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.client.SynodException;
-import dev.synod.client.Timers;
+import dev.synod.client.internal.Timers;
 import dev.synod.spring.adapter.SynodLockProvider;
 import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.test.housekeeping.Housekeeping;

@@ -3,10 +3,10 @@ package dev.synod.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.client.HeldLock;
-import dev.synod.client.SessionKeeper;
-import dev.synod.client.SessionLocks;
 import dev.synod.client.SessionSettings;
 import dev.synod.client.SynodException;
+import dev.synod.client.internal.SessionKeeper;
+import dev.synod.client.internal.SessionLocks;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

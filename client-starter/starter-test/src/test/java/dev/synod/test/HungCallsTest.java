@@ -10,7 +10,7 @@ import dev.synod.api.AbortRequest;
 import dev.synod.api.AbortedCalls;
 import dev.synod.api.Run;
 import dev.synod.api.StartRunRequest;
-import dev.synod.client.Timers;
+import dev.synod.client.internal.Timers;
 import dev.synod.spring.Fenced;
 import dev.synod.spring.JobDefinition;
 import dev.synod.spring.Jobs;

@@ -5,7 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.api.StartRunRequest;
-import dev.synod.client.Timers;
+import dev.synod.client.internal.Timers;
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.Partitioned;

@@ -13,7 +13,7 @@ import dev.synod.client.SynodException;
 import dev.synod.spring.Fenced;
 import dev.synod.spring.Partitioned;
 import dev.synod.spring.aop.CurrentLease;
-import dev.synod.spring.aop.FiringOfKey;
+import dev.synod.spring.internal.call.FiringOfKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.synod.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.client.SessionElections;
-import dev.synod.client.SessionKeeper;
 import dev.synod.client.SessionSettings;
+import dev.synod.client.internal.SessionElections;
+import dev.synod.client.internal.SessionKeeper;
 import dev.synod.spring.adapter.SynodLeaderInitiator;
 import java.time.Duration;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.client.Elections.Candidacy;
 import dev.synod.client.Lease;
-import dev.synod.client.SessionElections;
-import dev.synod.client.SessionKeeper;
 import dev.synod.client.SessionSettings;
+import dev.synod.client.internal.SessionElections;
+import dev.synod.client.internal.SessionKeeper;
 import dev.synod.embedded.EmbeddedCluster;
 import dev.synod.embedded.EmbeddedSynodClient;
 import dev.synod.embedded.VirtualTimers;

@@ -9,7 +9,7 @@ import dev.synod.api.ClaimRequest;
 import dev.synod.api.Firing;
 import dev.synod.api.Run;
 import dev.synod.api.StartRunRequest;
-import dev.synod.client.Timers;
+import dev.synod.client.internal.Timers;
 import dev.synod.spring.Jobs;
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.OncePerCluster;

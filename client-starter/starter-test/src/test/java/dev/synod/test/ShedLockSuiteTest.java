@@ -3,11 +3,11 @@ package dev.synod.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.client.HeldLock;
-import dev.synod.client.MachineTimers;
-import dev.synod.client.SessionKeeper;
-import dev.synod.client.SessionLocks;
 import dev.synod.client.SessionSettings;
 import dev.synod.client.SynodClient;
+import dev.synod.client.internal.MachineTimers;
+import dev.synod.client.internal.SessionKeeper;
+import dev.synod.client.internal.SessionLocks;
 import dev.synod.embedded.EmbeddedCluster;
 import dev.synod.spring.adapter.SynodLockProvider;
 import java.time.Duration;

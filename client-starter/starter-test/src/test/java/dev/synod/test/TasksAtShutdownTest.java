@@ -8,7 +8,7 @@ import dev.synod.client.SynodSession;
 import dev.synod.spring.CausalEvent;
 import dev.synod.spring.DistributedLock;
 import dev.synod.spring.WhenLost;
-import dev.synod.spring.aop.PhasedLifecycle;
+import dev.synod.spring.internal.call.PhasedLifecycle;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;

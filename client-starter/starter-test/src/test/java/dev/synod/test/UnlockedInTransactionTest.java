@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.spring.adapter.SynodLockProvider;
 import dev.synod.spring.adapter.ThreadLocks;
-import dev.synod.spring.transaction.TransactionalLocks;
+import dev.synod.spring.internal.transaction.TransactionalLocks;
 import java.time.Duration;
 import java.time.Instant;
 import net.javacrumbs.shedlock.core.LockConfiguration;

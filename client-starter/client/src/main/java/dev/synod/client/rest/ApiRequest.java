@@ -2,8 +2,8 @@ package dev.synod.client.rest;
 
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
-import dev.synod.api.http.PathNames;
 import dev.synod.client.SynodException;
+import dev.synod.client.internal.http.PathNames;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.synod.client.rest;
 
-import dev.synod.client.Batcher;
-import dev.synod.client.DaemonExecutor;
 import dev.synod.client.SynodException;
+import dev.synod.client.internal.Batcher;
+import dev.synod.client.internal.DaemonExecutor;
 import dev.synod.client.rest.Endpoint.Origin;
 import java.time.Duration;
 import java.util.Collections;

@@ -2,8 +2,8 @@ package dev.synod.client.rest;
 
 import dev.synod.api.CommandAnswers;
 import dev.synod.api.CommandsRequest;
-import dev.synod.client.json.ApiRecords;
-import dev.synod.client.json.PlainJson;
+import dev.synod.client.internal.json.ApiRecords;
+import dev.synod.client.internal.json.PlainJson;
 import dev.synod.client.rest.Endpoint.Origin;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package dev.synod.client.rest;
 
-import dev.synod.api.http.AddressOrder;
-import dev.synod.api.http.HttpConnection;
 import dev.synod.client.SynodException;
+import dev.synod.client.internal.http.AddressOrder;
+import dev.synod.client.internal.http.HttpConnection;
 import java.net.URI;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;

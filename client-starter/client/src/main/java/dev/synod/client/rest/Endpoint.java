@@ -2,11 +2,11 @@ package dev.synod.client.rest;
 
 import dev.synod.api.BearerToken;
 import dev.synod.api.CommandsRequest;
-import dev.synod.api.host.HostAddresses;
-import dev.synod.api.http.HttpConnection;
-import dev.synod.api.http.HttpConnection.NotConnectedException;
-import dev.synod.api.http.HttpConnection.Request;
+import dev.synod.api.internal.host.HostAddresses;
 import dev.synod.client.SynodException;
+import dev.synod.client.internal.http.HttpConnection;
+import dev.synod.client.internal.http.HttpConnection.NotConnectedException;
+import dev.synod.client.internal.http.HttpConnection.Request;
 import dev.synod.client.rest.Connections.Taken;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;

@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.synod.api.CommandsRequest;
 import dev.synod.api.ProblemType;
-import dev.synod.client.Batcher;
+import dev.synod.client.internal.Batcher;
 import dev.synod.client.rest.ApiRequest.Method;
 import java.io.IOException;
 import java.net.InetAddress;

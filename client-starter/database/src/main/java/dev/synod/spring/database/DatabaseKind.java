@@ -1,6 +1,6 @@
 package dev.synod.spring.database;
 
-import dev.synod.spring.boot.DatabaseMode.Reach;
+import dev.synod.spring.internal.wiring.DatabaseMode.Reach;
 import java.sql.SQLException;
 import java.util.Locale;
 import java.util.regex.Pattern;

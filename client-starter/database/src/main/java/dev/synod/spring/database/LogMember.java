@@ -1,7 +1,7 @@
 package dev.synod.spring.database;
 
-import dev.synod.client.SessionKeeper;
 import dev.synod.client.SynodClient;
+import dev.synod.client.internal.SessionKeeper;
 import dev.synod.embedded.EmbeddedSynodClient;
 import dev.synod.sharedlog.LogStoreException;
 import dev.synod.sharedlog.Replica;
@@ -11,10 +11,10 @@ import dev.synod.sharedlog.ReplicaSettings;
 import dev.synod.sharedlog.jdbc.JdbcLogStore;
 import dev.synod.sharedlog.jdbc.LogDatabase;
 import dev.synod.sharedlog.jdbc.UnusableDatabaseException;
-import dev.synod.spring.aop.PhasedLifecycle;
-import dev.synod.spring.boot.DatabaseMode;
-import dev.synod.spring.boot.DatabaseMode.Reach;
 import dev.synod.spring.boot.InvalidSettingException;
+import dev.synod.spring.internal.call.PhasedLifecycle;
+import dev.synod.spring.internal.wiring.DatabaseMode;
+import dev.synod.spring.internal.wiring.DatabaseMode.Reach;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;

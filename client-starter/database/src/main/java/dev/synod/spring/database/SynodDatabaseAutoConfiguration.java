@@ -5,11 +5,11 @@ import dev.synod.sharedlog.ReplicaSettings;
 import dev.synod.sharedlog.jdbc.LogDatabase;
 import dev.synod.sharedlog.jdbc.LogDatabase.Connector;
 import dev.synod.spring.boot.ChosenMode;
-import dev.synod.spring.boot.DatabaseMode;
 import dev.synod.spring.boot.InvalidSettingException;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import dev.synod.spring.boot.SynodProperties;
-import dev.synod.spring.jdbc.TableSchema;
+import dev.synod.spring.internal.jdbc.Schemas;
+import dev.synod.spring.internal.wiring.DatabaseMode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +79,7 @@ public final class SynodDatabaseAutoConfiguration {
         if (kind == DatabaseKind.OTHER_MEMORY) {
             return new WithoutLog(context);
         }
-        var schema = TableSchema.of(LOG_TABLE, source, environment).name();
+        var schema = Schemas.of(LOG_TABLE, source, environment).name();
         var login = LogSettings.login(binder);
         var connector = chosen.isPresent() ? asItIs(source, login) : beside(source, login, schema.isPresent());
         // A renewal that gets no answer must leave time for another, over a new connection.

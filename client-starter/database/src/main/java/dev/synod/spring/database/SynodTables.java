@@ -5,11 +5,11 @@ import dev.synod.sharedlog.jdbc.JdbcLogStore;
 import dev.synod.sharedlog.jdbc.LogDatabase;
 import dev.synod.sharedlog.jdbc.UnusableDatabaseException;
 import dev.synod.spring.boot.InvalidSettingException;
-import dev.synod.spring.jdbc.Product;
-import dev.synod.spring.jdbc.Table;
-import dev.synod.spring.jdbc.TableSchema;
-import dev.synod.spring.jdbc.TableSet;
-import dev.synod.spring.testcontext.TestedContext;
+import dev.synod.spring.internal.jdbc.Product;
+import dev.synod.spring.internal.jdbc.Schemas;
+import dev.synod.spring.internal.jdbc.Table;
+import dev.synod.spring.internal.jdbc.TableSet;
+import dev.synod.spring.internal.testcontext.TestedContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -64,7 +64,7 @@ record SynodTables(LogDatabase log, Optional<DataSource> application, Environmen
     static void prepareForTest(ApplicationContext context) {
         var settings = context.getEnvironment();
         context.getBeanProvider(DataSource.class).ifUnique(database -> {
-            var log = new Table(database, TableSchema.of(LOG_TABLE, database, settings), LOG_TABLE);
+            var log = new Table(database, Schemas.of(LOG_TABLE, database, settings), LOG_TABLE);
             boolean lacksLog = log.state("n") == Table.State.MISSING && hasScripts(database);
             boolean isAskedFor = TableSet.modeOfAll(settings).isPresent();
             if ((lacksLog || isAskedFor) && mayCreate(DatabaseKind.of(database), settings, context)) {

@@ -1,12 +1,12 @@
 package dev.synod.spring.database;
 
-import dev.synod.client.SessionKeeper;
 import dev.synod.client.SynodClient;
+import dev.synod.client.internal.SessionKeeper;
 import dev.synod.spring.boot.ChosenMode;
-import dev.synod.spring.boot.DatabaseMode;
-import dev.synod.spring.boot.DatabaseMode.Reach;
 import dev.synod.spring.boot.EmbeddedEngine;
 import dev.synod.spring.boot.SynodProperties.Mode;
+import dev.synod.spring.internal.wiring.DatabaseMode;
+import dev.synod.spring.internal.wiring.DatabaseMode.Reach;
 import java.util.function.Supplier;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.ApplicationContext;

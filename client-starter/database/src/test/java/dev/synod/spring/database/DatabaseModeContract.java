@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.client.LockUnavailableException;
 import dev.synod.client.SynodClient;
-import dev.synod.client.SynodClientContract;
+import dev.synod.client.internal.SynodClientContract;
 import dev.synod.spring.Jobs;
 import dev.synod.spring.database.Branch.Audit;
 import dev.synod.spring.database.Branch.Reports;

@@ -2,7 +2,7 @@ package dev.synod.spring.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.api.sql.SchemaName;
+import dev.synod.api.internal.sql.SchemaName;
 import dev.synod.spring.database.Branch.Teller;
 import dev.synod.spring.fence.MariaDb;
 import dev.synod.spring.fence.Postgres;

@@ -8,7 +8,7 @@ import dev.synod.api.event.Cursor;
 import dev.synod.api.event.Event;
 import dev.synod.embedded.EmbeddedCluster;
 import dev.synod.spring.CausalListener;
-import dev.synod.spring.jdbc.TableInitializer;
+import dev.synod.spring.internal.jdbc.TableInitializer;
 import dev.synod.spring.listener.SynodListenerAutoConfiguration;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;

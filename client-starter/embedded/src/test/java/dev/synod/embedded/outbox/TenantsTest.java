@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.synod.api.event.Event;
 import dev.synod.embedded.EmbeddedCluster;
 import dev.synod.spring.fence.Postgres;
-import dev.synod.spring.jdbc.TableInitializer;
+import dev.synod.spring.internal.jdbc.TableInitializer;
 import dev.synod.spring.jdbc.TableSchema;
 import dev.synod.spring.outbox.OutboxTable;
 import java.sql.Connection;

@@ -2,13 +2,13 @@ package dev.synod.client.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.client.MachineTimers;
-import dev.synod.client.SessionElections;
-import dev.synod.client.SessionKeeper;
-import dev.synod.client.SessionLocks;
-import dev.synod.client.SessionRuns;
 import dev.synod.client.SessionSettings;
 import dev.synod.client.StartPolicy;
+import dev.synod.client.internal.MachineTimers;
+import dev.synod.client.internal.SessionElections;
+import dev.synod.client.internal.SessionKeeper;
+import dev.synod.client.internal.SessionLocks;
+import dev.synod.client.internal.SessionRuns;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,7 +1,7 @@
 package dev.synod.client.rest;
 
 import dev.synod.client.SynodClient;
-import dev.synod.client.SynodClientContract;
+import dev.synod.client.internal.SynodClientContract;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

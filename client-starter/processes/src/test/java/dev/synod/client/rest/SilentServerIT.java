@@ -2,12 +2,12 @@ package dev.synod.client.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.client.MachineTimers;
-import dev.synod.client.SessionKeeper;
-import dev.synod.client.SessionLocks;
 import dev.synod.client.SessionSettings;
 import dev.synod.client.StartPolicy;
 import dev.synod.client.SynodSession.State;
+import dev.synod.client.internal.MachineTimers;
+import dev.synod.client.internal.SessionKeeper;
+import dev.synod.client.internal.SessionLocks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

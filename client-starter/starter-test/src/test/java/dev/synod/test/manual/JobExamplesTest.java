@@ -3,7 +3,7 @@ package dev.synod.test.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.api.Run;
-import dev.synod.client.Timers;
+import dev.synod.client.internal.Timers;
 import dev.synod.spring.JobDefinition;
 import dev.synod.spring.Jobs;
 import dev.synod.spring.OncePerCluster;

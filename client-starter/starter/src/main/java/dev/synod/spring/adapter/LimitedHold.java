@@ -2,9 +2,9 @@ package dev.synod.spring.adapter;
 
 import dev.synod.client.HeldLock;
 import dev.synod.client.Lease;
-import dev.synod.client.LeaseEnd;
-import dev.synod.client.Timers;
-import dev.synod.spring.transaction.LockUse;
+import dev.synod.client.internal.LeaseEnd;
+import dev.synod.client.internal.Timers;
+import dev.synod.spring.internal.transaction.LockUse;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;

@@ -1,6 +1,6 @@
 package dev.synod.spring.adapter;
 
-import dev.synod.spring.aop.KeyNames;
+import dev.synod.spring.internal.call.KeyNames;
 import java.util.UUID;
 import java.util.regex.Pattern;
 

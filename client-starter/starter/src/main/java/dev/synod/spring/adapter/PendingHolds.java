@@ -1,6 +1,6 @@
 package dev.synod.spring.adapter;
 
-import dev.synod.spring.transaction.TransactionEnd;
+import dev.synod.spring.internal.transaction.TransactionEnd;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Counts the locks that were unlocked in a transaction that has not ended. A shutdown still waits for their work. */

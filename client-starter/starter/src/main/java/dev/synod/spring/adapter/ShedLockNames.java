@@ -1,7 +1,7 @@
 package dev.synod.spring.adapter;
 
-import dev.synod.client.SessionNames;
 import dev.synod.client.SynodException;
+import dev.synod.client.internal.SessionNames;
 import java.util.Optional;
 
 /** Maps ShedLock's names to locks. Such a name stands for a job of one application, so another must not use it. */

@@ -1,12 +1,12 @@
 package dev.synod.spring.adapter;
 
 import dev.synod.client.Locks;
-import dev.synod.client.SessionNames;
-import dev.synod.client.Timers;
+import dev.synod.client.internal.SessionNames;
+import dev.synod.client.internal.Timers;
 import dev.synod.spring.adapter.SynodLockProvider.Lifetime;
 import dev.synod.spring.advisor.SynodAdvisors;
-import dev.synod.spring.boot.ClientExecutors;
 import dev.synod.spring.boot.SynodAutoConfiguration;
+import dev.synod.spring.internal.wiring.ClientExecutors;
 import java.util.Optional;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.springframework.beans.factory.ObjectProvider;

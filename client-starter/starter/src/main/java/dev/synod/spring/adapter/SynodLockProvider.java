@@ -5,10 +5,11 @@ import dev.synod.client.LockOptions;
 import dev.synod.client.Locks;
 import dev.synod.client.SynodException;
 import dev.synod.client.TimedHold;
-import dev.synod.client.Timers;
+import dev.synod.client.internal.Timers;
 import dev.synod.spring.aop.CurrentLease;
-import dev.synod.spring.transaction.LockUse;
-import dev.synod.spring.transaction.TransactionEnd;
+import dev.synod.spring.internal.lease.ThreadLeases;
+import dev.synod.spring.internal.transaction.LockUse;
+import dev.synod.spring.internal.transaction.TransactionEnd;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -142,7 +143,7 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
         working.add(hold);
         hold.onLost(() -> working.remove(hold));
         hold.limit(configuration.getLockAtMostFor());
-        return new Kept(hold, held.timed(), configuration, CurrentLease.locked(hold), asked);
+        return new Kept(hold, held.timed(), configuration, ThreadLeases.locked(hold), asked);
     }
 
     private static long after(long nanos, Duration time) {

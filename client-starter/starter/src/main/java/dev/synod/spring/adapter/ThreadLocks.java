@@ -2,14 +2,13 @@ package dev.synod.spring.adapter;
 
 import dev.synod.client.HeldLock;
 import dev.synod.client.Locks;
-import dev.synod.client.Timers;
-import dev.synod.spring.aop.CurrentLease;
+import dev.synod.client.internal.Timers;
+import dev.synod.spring.internal.lease.ThreadLeases;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.Lock;
 
 /**
  * Assigns locks of the cluster to threads, for code that uses {@code Lock}. The cluster only knows the process's
@@ -42,7 +41,7 @@ public final class ThreadLocks implements OwnedLock {
 
         Owned(LimitedHold hold) {
             this.hold = hold;
-            unlocked = CurrentLease.locked(hold);
+            unlocked = ThreadLeases.locked(hold);
         }
     }
 

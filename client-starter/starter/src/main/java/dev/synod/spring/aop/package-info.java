@@ -1,10 +1,9 @@
 /**
- * Intercepts calls of annotated methods, and runs them under a lease, whatever they return.
+ * What the code of an annotated method can ask for: its lock, lead, run or partition.
  *
- * <p>Door: {@link GuardInterceptor}, {@link CurrentLease}. Imports: {@code spring}, {@code client},
- * {@code spring.transaction}.
+ * <p>Door: {@link CurrentLease}. Imports: {@code client}, {@code internal.lease}.
  *
- * <p>Read first: {@link LeaseInvocation}, {@link LeaseSource}, {@link CallEnd}.
+ * <p>Read first: {@link CurrentLease}.
  */
 @NullMarked
 package dev.synod.spring.aop;

@@ -3,7 +3,7 @@ package dev.synod.spring.boot;
 import static org.springframework.beans.factory.BeanFactoryUtils.beansOfTypeIncludingAncestors;
 
 import dev.synod.spring.boot.SynodProperties.Mode;
-import dev.synod.spring.testcontext.TestedContext;
+import dev.synod.spring.internal.testcontext.TestedContext;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;

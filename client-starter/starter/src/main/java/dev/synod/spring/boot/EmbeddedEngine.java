@@ -1,7 +1,7 @@
 package dev.synod.spring.boot;
 
 import dev.synod.client.SynodClient;
-import dev.synod.spring.testcontext.TestedContext;
+import dev.synod.spring.internal.testcontext.TestedContext;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.util.ClassUtils;

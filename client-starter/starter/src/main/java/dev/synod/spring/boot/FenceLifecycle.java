@@ -2,10 +2,11 @@ package dev.synod.spring.boot;
 
 import dev.synod.client.SynodClient;
 import dev.synod.client.SynodSession;
-import dev.synod.client.Timers;
-import dev.synod.spring.aop.PhasedLifecycle;
+import dev.synod.client.internal.Timers;
 import dev.synod.spring.fence.FenceGuard;
 import dev.synod.spring.fence.GuardRowSweeper;
+import dev.synod.spring.internal.call.PhasedLifecycle;
+import dev.synod.spring.internal.wiring.ClientExecutors;
 import java.util.Optional;
 import org.springframework.beans.factory.BeanFactory;
 

@@ -1,8 +1,9 @@
 package dev.synod.spring.boot;
 
 import dev.synod.api.DurationText;
-import dev.synod.client.Timers;
-import dev.synod.spring.leader.ElectionRegistry;
+import dev.synod.client.internal.Timers;
+import dev.synod.spring.internal.leader.ElectionRegistry;
+import dev.synod.spring.internal.wiring.ReadyLifecycle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

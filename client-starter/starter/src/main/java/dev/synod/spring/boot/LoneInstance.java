@@ -1,7 +1,7 @@
 package dev.synod.spring.boot;
 
 import dev.synod.spring.boot.SynodProperties.Instances;
-import dev.synod.spring.testcontext.TestedContext;
+import dev.synod.spring.internal.testcontext.TestedContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.synod.spring.boot;
 
-import dev.synod.client.Backoff;
-import dev.synod.client.SessionKeeper;
 import dev.synod.client.SynodSession.State;
-import dev.synod.client.Timers;
+import dev.synod.client.internal.Backoff;
+import dev.synod.client.internal.SessionKeeper;
+import dev.synod.client.internal.Timers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;

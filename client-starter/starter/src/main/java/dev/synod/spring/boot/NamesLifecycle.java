@@ -1,14 +1,15 @@
 package dev.synod.spring.boot;
 
 import dev.synod.api.ProblemType;
-import dev.synod.client.SessionNames;
 import dev.synod.client.StartPolicy;
 import dev.synod.client.SynodException;
+import dev.synod.client.internal.SessionNames;
 import dev.synod.spring.advisor.SynodAdvisors;
-import dev.synod.spring.aop.NameTemplate;
-import dev.synod.spring.aop.PhasedLifecycle;
-import dev.synod.spring.job.RenamedJobs;
-import dev.synod.spring.leader.ElectionParticipation;
+import dev.synod.spring.internal.call.NameTemplate;
+import dev.synod.spring.internal.call.PhasedLifecycle;
+import dev.synod.spring.internal.job.RenamedJobs;
+import dev.synod.spring.internal.leader.ElectionParticipation;
+import dev.synod.spring.internal.wiring.ElectionUser;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
 

@@ -1,6 +1,7 @@
 package dev.synod.spring.boot;
 
 import dev.synod.spring.DeadLetter;
+import dev.synod.spring.internal.wiring.MovedType;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -2,9 +2,13 @@ package dev.synod.spring.boot;
 
 import dev.synod.api.DurationText;
 import dev.synod.client.Partitions;
-import dev.synod.client.Timers;
-import dev.synod.spring.aop.Polling;
-import dev.synod.spring.partition.PartitionRegistry;
+import dev.synod.client.internal.Timers;
+import dev.synod.spring.internal.call.Polling;
+import dev.synod.spring.internal.partition.PartitionRegistry;
+import dev.synod.spring.internal.wiring.ClientExecutors;
+import dev.synod.spring.internal.wiring.ElectionUser;
+import dev.synod.spring.internal.wiring.ReadyLifecycle;
+import dev.synod.spring.internal.wiring.SessionWork;
 import java.time.Duration;
 import java.util.List;
 import org.slf4j.LoggerFactory;

@@ -1,7 +1,8 @@
 package dev.synod.spring.boot;
 
-import dev.synod.spring.schedule.Runner;
-import dev.synod.spring.schedule.SpringScheduling;
+import dev.synod.spring.internal.schedule.Runner;
+import dev.synod.spring.internal.schedule.SpringScheduling;
+import dev.synod.spring.internal.wiring.ReadyLifecycle;
 
 /** Starts the runner after the elections and groups that its calls need, and stops it before them. */
 final class RunnerLifecycle extends ReadyLifecycle {

@@ -1,7 +1,7 @@
 package dev.synod.spring.boot;
 
-import dev.synod.spring.aop.PhasedLifecycle;
-import dev.synod.spring.schedule.Runner;
+import dev.synod.spring.internal.call.PhasedLifecycle;
+import dev.synod.spring.internal.schedule.Runner;
 import java.time.Duration;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;

@@ -1,11 +1,12 @@
 package dev.synod.spring.boot;
 
 import dev.synod.api.DurationText;
-import dev.synod.client.DaemonExecutor;
-import dev.synod.client.SessionKeeper;
+import dev.synod.client.internal.DaemonExecutor;
+import dev.synod.client.internal.SessionKeeper;
 import dev.synod.spring.advisor.SynodAdvisors;
-import dev.synod.spring.aop.PhasedLifecycle;
-import dev.synod.spring.aop.Polling;
+import dev.synod.spring.internal.call.PhasedLifecycle;
+import dev.synod.spring.internal.call.Polling;
+import dev.synod.spring.internal.wiring.SessionWork;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,6 @@
 package dev.synod.spring.boot;
 
-import dev.synod.spring.transaction.UnsynchronizedTransactions;
+import dev.synod.spring.internal.transaction.UnsynchronizedTransactions;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;

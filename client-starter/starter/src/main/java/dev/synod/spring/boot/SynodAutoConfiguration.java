@@ -5,27 +5,28 @@ import dev.synod.client.Events;
 import dev.synod.client.Locks;
 import dev.synod.client.Runs;
 import dev.synod.client.SynodSession;
-import dev.synod.client.Timers;
+import dev.synod.client.internal.Timers;
 import dev.synod.spring.DistributedLock;
 import dev.synod.spring.Jobs;
-import dev.synod.spring.advisor.LifecycleAdvisor;
 import dev.synod.spring.advisor.SynodAdvisors;
-import dev.synod.spring.aop.AnnotationTexts;
-import dev.synod.spring.aop.BeanMethods;
-import dev.synod.spring.aop.CurrentLease;
-import dev.synod.spring.aop.JobCommitAdvisor;
-import dev.synod.spring.aop.ReactiveTransactionAdvisors;
-import dev.synod.spring.aop.RefreshAdvisor;
-import dev.synod.spring.check.AnnotationValidator;
-import dev.synod.spring.event.OutboxPort;
-import dev.synod.spring.job.JobRunner;
-import dev.synod.spring.jpa.EntityManagers;
+import dev.synod.spring.internal.call.AnnotationTexts;
+import dev.synod.spring.internal.call.BeanMethods;
+import dev.synod.spring.internal.call.JobCommitAdvisor;
+import dev.synod.spring.internal.call.ReactiveTransactionAdvisors;
+import dev.synod.spring.internal.call.RefreshAdvisor;
+import dev.synod.spring.internal.check.AnnotationValidator;
+import dev.synod.spring.internal.event.OutboxPort;
+import dev.synod.spring.internal.job.JobRunner;
+import dev.synod.spring.internal.jpa.EntityManagers;
+import dev.synod.spring.internal.lease.ThreadLeases;
+import dev.synod.spring.internal.schedule.SpringScheduling;
+import dev.synod.spring.internal.transaction.CommitGuard;
+import dev.synod.spring.internal.transaction.EarlierReads;
+import dev.synod.spring.internal.transaction.FinishedTransactionInterceptor;
+import dev.synod.spring.internal.transaction.ThreadTransaction;
+import dev.synod.spring.internal.wiring.ClientExecutors;
+import dev.synod.spring.internal.wiring.LifecycleAdvisor;
 import dev.synod.spring.json.ApplicationJson;
-import dev.synod.spring.schedule.SpringScheduling;
-import dev.synod.spring.transaction.CommitGuard;
-import dev.synod.spring.transaction.EarlierReads;
-import dev.synod.spring.transaction.FinishedTransactionInterceptor;
-import dev.synod.spring.transaction.ThreadTransaction;
 import java.time.Clock;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -222,7 +223,7 @@ public final class SynodAutoConfiguration {
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
         @ConditionalOnClass(name = "org.springframework.transaction.ConfigurableTransactionManager")
         static SmartInitializingSingleton synodCommitGuard(ConfigurableListableBeanFactory beans) {
-            return CommitGuard.Listener.forManagersIn(beans, CurrentLease::ofCalls);
+            return CommitGuard.Listener.forManagersIn(beans, ThreadLeases::ofCalls);
         }
 
         @Bean

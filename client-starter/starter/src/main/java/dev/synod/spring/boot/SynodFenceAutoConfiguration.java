@@ -1,15 +1,15 @@
 package dev.synod.spring.boot;
 
 import dev.synod.spring.Fenced;
-import dev.synod.spring.aop.AnnotationTexts;
-import dev.synod.spring.aop.BeanMethods;
 import dev.synod.spring.fence.FenceFilter;
 import dev.synod.spring.fence.FenceGuard;
 import dev.synod.spring.fence.FenceGuards;
 import dev.synod.spring.fence.FencedInterceptor;
 import dev.synod.spring.fence.UnfencedFirings;
-import dev.synod.spring.jdbc.TableInitializer;
-import dev.synod.spring.jdbc.TableSet;
+import dev.synod.spring.internal.call.AnnotationTexts;
+import dev.synod.spring.internal.call.BeanMethods;
+import dev.synod.spring.internal.jdbc.TableInitializer;
+import dev.synod.spring.internal.jdbc.TableSet;
 import jakarta.servlet.Filter;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;

@@ -1,8 +1,8 @@
 package dev.synod.spring.boot;
 
-import dev.synod.client.Naming;
 import dev.synod.client.StartPolicy;
-import dev.synod.client.Timers;
+import dev.synod.client.internal.Naming;
+import dev.synod.client.internal.Timers;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

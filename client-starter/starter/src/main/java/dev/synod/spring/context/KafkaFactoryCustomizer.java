@@ -2,7 +2,7 @@ package dev.synod.spring.context;
 
 import dev.synod.api.clock.CausalContext;
 import dev.synod.client.CausalContextHolder;
-import dev.synod.spring.aop.PhasedLifecycle;
+import dev.synod.spring.internal.call.PhasedLifecycle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.synod.spring.context;
 
 import dev.synod.client.Events;
-import dev.synod.spring.boot.ConditionalOnMovedType;
-import dev.synod.spring.boot.MovedInterface;
-import dev.synod.spring.boot.MovedType;
 import dev.synod.spring.boot.SynodAutoConfiguration;
+import dev.synod.spring.internal.wiring.ConditionalOnMovedType;
+import dev.synod.spring.internal.wiring.MovedInterface;
+import dev.synod.spring.internal.wiring.MovedType;
 import jakarta.servlet.Filter;
 import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;

@@ -1,6 +1,6 @@
 package dev.synod.spring.fence;
 
-import dev.synod.spring.aop.NameTemplate;
+import dev.synod.spring.internal.call.NameTemplate;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;

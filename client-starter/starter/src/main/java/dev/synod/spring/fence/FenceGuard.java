@@ -1,10 +1,10 @@
 package dev.synod.spring.fence;
 
-import dev.synod.spring.jdbc.Table;
+import dev.synod.spring.internal.jdbc.Table;
+import dev.synod.spring.internal.transaction.CallerScope;
+import dev.synod.spring.internal.transaction.JdbcTransactions;
+import dev.synod.spring.internal.transaction.ListenerPhase;
 import dev.synod.spring.jdbc.TableSchema;
-import dev.synod.spring.transaction.CallerScope;
-import dev.synod.spring.transaction.JdbcTransactions;
-import dev.synod.spring.transaction.ListenerPhase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;

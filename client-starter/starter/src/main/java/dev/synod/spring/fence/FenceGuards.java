@@ -1,7 +1,7 @@
 package dev.synod.spring.fence;
 
 import dev.synod.spring.aop.MisusedAnnotationException;
-import dev.synod.spring.jdbc.TableSchema;
+import dev.synod.spring.internal.jdbc.Schemas;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +60,7 @@ public final class FenceGuards {
                     "is @Fenced, but the database of its transactions has no usable table synod_fence in the schema "
                             + table.schemaName(),
                     "Create the table with your migrations, or set synod.client.fence.initialize=always. If it is in"
-                            + " another schema, set " + TableSchema.SETTING + ", or pass the schema to your own"
+                            + " another schema, set " + Schemas.SETTING + ", or pass the schema to your own"
                             + " FenceGuard bean.");
         }
     }

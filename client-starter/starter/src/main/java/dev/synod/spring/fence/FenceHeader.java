@@ -2,6 +2,7 @@ package dev.synod.spring.fence;
 
 import dev.synod.client.Lease;
 import dev.synod.spring.aop.CurrentLease;
+import dev.synod.spring.internal.lease.ThreadLeases;
 import java.io.IOException;
 import java.util.stream.Collectors;
 import org.springframework.http.HttpRequest;
@@ -21,7 +22,7 @@ public final class FenceHeader implements ClientHttpRequestInterceptor {
     @Override
     public ClientHttpResponse intercept(HttpRequest request, byte[] body, ClientHttpRequestExecution execution)
             throws IOException {
-        CurrentLease.requireEnclosingValid();
+        ThreadLeases.requireEnclosingValid();
         CurrentLease.current().ifPresent(lease -> request.getHeaders().set(FenceFilter.HEADER, text(lease)));
         return execution.execute(request, body);
     }

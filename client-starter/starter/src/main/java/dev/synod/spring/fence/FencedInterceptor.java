@@ -2,15 +2,16 @@ package dev.synod.spring.fence;
 
 import dev.synod.client.Lease;
 import dev.synod.spring.Fenced;
-import dev.synod.spring.aop.AnnotationTexts;
 import dev.synod.spring.aop.CurrentLease;
-import dev.synod.spring.aop.FencingAdvice;
 import dev.synod.spring.aop.MisusedAnnotationException;
-import dev.synod.spring.aop.NameTemplate;
-import dev.synod.spring.aop.RefreshAdvisor;
 import dev.synod.spring.fence.FenceGuard.Beginning;
-import dev.synod.spring.transaction.CallerScope;
-import dev.synod.spring.transaction.EarlierReads;
+import dev.synod.spring.internal.call.AnnotationTexts;
+import dev.synod.spring.internal.call.FencingAdvice;
+import dev.synod.spring.internal.call.NameTemplate;
+import dev.synod.spring.internal.call.RefreshAdvisor;
+import dev.synod.spring.internal.lease.ThreadLeases;
+import dev.synod.spring.internal.transaction.CallerScope;
+import dev.synod.spring.internal.transaction.EarlierReads;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.HashMap;
@@ -103,7 +104,7 @@ public sealed interface FencedInterceptor extends FencingAdvice {
         public @Nullable Object invoke(MethodInvocation call) throws Throwable {
             var lease = lease(call);
             lease.requireValid();
-            CurrentLease.requireEnclosingValid();
+            ThreadLeases.requireEnclosingValid();
             var method = method(call);
             var guard = guards.of(method, type(call));
             var entry = new Beginning(guard.boundConnection(), new HashMap<>());
@@ -160,7 +161,7 @@ public sealed interface FencedInterceptor extends FencingAdvice {
             if (names.refreshes(method)) {
                 EarlierReads.refresh(tokens);
             }
-            CurrentLease.requireEnclosingValid(); // the connection and the row may have taken long
+            ThreadLeases.requireEnclosingValid(); // the connection and the row may have taken long
             return guard.firings().proceed(call, method);
         }
     }

@@ -3,15 +3,15 @@ package dev.synod.spring.fence;
 import dev.synod.client.Runs.ClaimedRun;
 import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.Partitioned;
-import dev.synod.spring.aop.CurrentLease;
-import dev.synod.spring.aop.FiringOfKey;
 import dev.synod.spring.aop.MisusedAnnotationException;
-import dev.synod.spring.jdbc.Product;
-import dev.synod.spring.jdbc.RowWaitWarning;
-import dev.synod.spring.jdbc.Table;
+import dev.synod.spring.internal.call.FiringOfKey;
+import dev.synod.spring.internal.jdbc.Product;
+import dev.synod.spring.internal.jdbc.RowWaitWarning;
+import dev.synod.spring.internal.jdbc.Table;
+import dev.synod.spring.internal.lease.ThreadLeases;
+import dev.synod.spring.internal.transaction.CommitGuard;
+import dev.synod.spring.internal.transaction.TransactionEnd;
 import dev.synod.spring.jdbc.TableSchema;
-import dev.synod.spring.transaction.CommitGuard;
-import dev.synod.spring.transaction.TransactionEnd;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -155,7 +155,7 @@ final class FiringRows {
             return done(run, method);
         }
         // The row is also missing if a later attempt has succeeded, and has deleted it.
-        CurrentLease.ofCalls().forEach(CommitGuard::requireNotLost);
+        ThreadLeases.ofCalls().forEach(CommitGuard::requireNotLost);
         var own = Objects.requireNonNull(jdbc.execute(definition::qualifiedFor)); // the method may choose a schema
         boolean isFinished = Objects.requireNonNull(jdbc.execute(FiringRows::commitsOnlyAtTheEnd));
         var result = isFinished ? proceedOrDelete(call, own, run) : call.proceed();
@@ -257,7 +257,7 @@ final class FiringRows {
     private static Optional<Row> rowOf(MethodInvocation call, Method method) {
         return FiringOfKey.of(call)
                 .map(Row::of)
-                .or(() -> CurrentLease.innermostRun().filter(any -> isJob(method)).map(Row::of))
+                .or(() -> ThreadLeases.innermost(ClaimedRun.class).filter(any -> isJob(method)).map(Row::of))
                 .filter(any -> !TransactionSynchronizationManager.isCurrentTransactionReadOnly());
     }
 

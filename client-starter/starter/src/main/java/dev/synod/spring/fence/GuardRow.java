@@ -1,7 +1,7 @@
 package dev.synod.spring.fence;
 
-import dev.synod.spring.jdbc.Product;
-import dev.synod.spring.jdbc.RowWaitWarning;
+import dev.synod.spring.internal.jdbc.Product;
+import dev.synod.spring.internal.jdbc.RowWaitWarning;
 import dev.synod.spring.jdbc.TableSchema;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,6 +1,6 @@
 package dev.synod.spring.fence;
 
-import dev.synod.spring.aop.FiringOfKey;
+import dev.synod.spring.internal.call.FiringOfKey;
 import java.sql.SQLException;
 import org.springframework.dao.QueryTimeoutException;
 

@@ -1,6 +1,6 @@
 package dev.synod.spring.fence;
 
-import dev.synod.spring.jdbc.Table;
+import dev.synod.spring.internal.jdbc.Table;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.Collections;

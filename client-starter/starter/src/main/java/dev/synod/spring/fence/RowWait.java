@@ -1,7 +1,8 @@
 package dev.synod.spring.fence;
 
-import dev.synod.spring.aop.CurrentLease;
-import dev.synod.spring.jdbc.Product;
+import dev.synod.client.Partition;
+import dev.synod.spring.internal.jdbc.Product;
+import dev.synod.spring.internal.lease.ThreadLeases;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.sql.Statement;
@@ -36,6 +37,6 @@ final class RowWait {
     }
 
     private static boolean isOfKey() {
-        return CurrentLease.innermostPartition().isPresent();
+        return ThreadLeases.innermost(Partition.class).isPresent();
     }
 }

@@ -1,10 +1,9 @@
 /**
- * Synod's tables in the application's database: where they are, whether they exist, and who creates them. Each feature
- * keeps its own SQL.
+ * Names the database schema that has Synod's tables.
  *
- * <p>Door: {@link Table}, {@link TableSet}. Imports: Spring's JDBC, and {@code api.sql}.
+ * <p>Door: {@link TableSchema}. Imports: nothing of Synod.
  *
- * <p>Read first: {@link TableSet}.
+ * <p>Read first: {@link TableSchema}.
  */
 @NullMarked
 package dev.synod.spring.jdbc;

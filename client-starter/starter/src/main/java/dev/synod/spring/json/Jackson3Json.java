@@ -2,7 +2,7 @@ package dev.synod.spring.json;
 
 import static tools.jackson.core.TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES;
 
-import dev.synod.client.json.PlainJson;
+import dev.synod.client.internal.json.PlainJson;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import dev.synod.api.event.Cursor;
 import dev.synod.api.event.CursorRequest;
 import dev.synod.client.SynodClient;
 import dev.synod.client.SynodException;
-import dev.synod.client.Timers;
+import dev.synod.client.internal.Timers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -8,7 +8,7 @@ import dev.synod.api.event.PublishRequest;
 import dev.synod.client.CausalContextHolder;
 import dev.synod.client.SynodClient;
 import dev.synod.client.SynodException;
-import dev.synod.client.TopicBounds;
+import dev.synod.client.internal.TopicBounds;
 import dev.synod.spring.DeadLetter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.synod.api.ProblemType;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.event.Cursor;
 import dev.synod.client.SynodException;
-import dev.synod.client.TopicBounds;
+import dev.synod.client.internal.TopicBounds;
 import dev.synod.spring.CausalListener.From;
 import dev.synod.spring.aop.MisusedAnnotationException;
 import java.time.Duration;

@@ -2,15 +2,16 @@ package dev.synod.spring.listener;
 
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.client.Events;
-import dev.synod.client.TopicBounds;
-import dev.synod.spring.jdbc.Routing;
-import dev.synod.spring.jdbc.RowWaitWarning;
-import dev.synod.spring.jdbc.Table;
+import dev.synod.client.internal.TopicBounds;
+import dev.synod.spring.internal.jdbc.Routing;
+import dev.synod.spring.internal.jdbc.RowWaitWarning;
+import dev.synod.spring.internal.jdbc.Schemas;
+import dev.synod.spring.internal.jdbc.Table;
+import dev.synod.spring.internal.transaction.DeadlockWatch;
+import dev.synod.spring.internal.transaction.TransactionEnd;
+import dev.synod.spring.internal.transaction.TransactionEnd.Status;
 import dev.synod.spring.jdbc.TableSchema;
 import dev.synod.spring.listener.CausalCursor.Reader;
-import dev.synod.spring.transaction.DeadlockWatch;
-import dev.synod.spring.transaction.TransactionEnd;
-import dev.synod.spring.transaction.TransactionEnd.Status;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
@@ -111,7 +112,7 @@ final class JdbcCursor implements CausalCursor {
     public Optional<String> problem() {
         return definition.state(COLUMNS) == Table.State.MISSING
                 ? Optional.of("the table synod_cursor is missing or has other columns, in the schema "
-                        + definition.schemaName() + " (" + TableSchema.SETTING + " names another)")
+                        + definition.schemaName() + " (" + Schemas.SETTING + " names another)")
                 : Optional.empty();
     }
 

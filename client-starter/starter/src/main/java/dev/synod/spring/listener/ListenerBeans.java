@@ -1,18 +1,18 @@
 package dev.synod.spring.listener;
 
-import dev.synod.client.Naming;
+import dev.synod.client.internal.Naming;
 import dev.synod.spring.CausalListener;
 import dev.synod.spring.ClusterConcurrencyLimit;
 import dev.synod.spring.DistributedLock;
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.Otherwise;
-import dev.synod.spring.aop.AnnotationTexts;
-import dev.synod.spring.aop.BeanMethods;
-import dev.synod.spring.aop.CallEnd;
 import dev.synod.spring.aop.MisusedAnnotationException;
-import dev.synod.spring.aop.NameTemplate;
-import dev.synod.spring.boot.ElectionUser;
+import dev.synod.spring.internal.call.AnnotationTexts;
+import dev.synod.spring.internal.call.BeanMethods;
+import dev.synod.spring.internal.call.CallEnd;
+import dev.synod.spring.internal.call.NameTemplate;
+import dev.synod.spring.internal.wiring.ElectionUser;
 import dev.synod.spring.json.ApplicationJson;
 import dev.synod.spring.listener.SynodListenerProperties.Place;
 import java.lang.reflect.Method;

@@ -1,8 +1,8 @@
 package dev.synod.spring.listener;
 
 import dev.synod.api.DurationText;
-import dev.synod.spring.boot.ReadyLifecycle;
-import dev.synod.spring.leader.DrainedLead;
+import dev.synod.spring.internal.leader.DrainedLead;
+import dev.synod.spring.internal.wiring.ReadyLifecycle;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;

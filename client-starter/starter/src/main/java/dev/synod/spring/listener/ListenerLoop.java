@@ -5,7 +5,7 @@ import dev.synod.api.event.Event;
 import dev.synod.client.CausalContextHolder;
 import dev.synod.client.Leadership;
 import dev.synod.client.SynodException;
-import dev.synod.client.TopicBounds;
+import dev.synod.client.internal.TopicBounds;
 import dev.synod.spring.CausalListener.WhenTrimmed;
 import dev.synod.spring.listener.ClusterCursor.CursorMovedException;
 import java.time.Duration;

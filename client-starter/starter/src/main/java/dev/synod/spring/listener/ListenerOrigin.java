@@ -1,6 +1,6 @@
 package dev.synod.spring.listener;
 
-import dev.synod.spring.aop.KeyNames;
+import dev.synod.spring.internal.call.KeyNames;
 
 /**
  * Where a listener is in the code. Its default name is made of this.

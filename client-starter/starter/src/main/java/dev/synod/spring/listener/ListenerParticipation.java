@@ -5,7 +5,7 @@ import dev.synod.client.CausalContextHolder;
 import dev.synod.client.Elections;
 import dev.synod.client.Leadership;
 import dev.synod.spring.aop.MisusedAnnotationException;
-import dev.synod.spring.leader.DrainedLead;
+import dev.synod.spring.internal.leader.DrainedLead;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

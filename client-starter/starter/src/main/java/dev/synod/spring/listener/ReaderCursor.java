@@ -2,7 +2,7 @@ package dev.synod.spring.listener;
 
 import dev.synod.api.event.Cursor;
 import dev.synod.api.event.CursorRequest;
-import dev.synod.client.TopicBounds;
+import dev.synod.client.internal.TopicBounds;
 import dev.synod.spring.CausalListener.From;
 import dev.synod.spring.listener.CausalCursor.Reader;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.synod.spring.listener;
 
 import dev.synod.client.SynodException;
-import dev.synod.client.Timers;
+import dev.synod.client.internal.Timers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;

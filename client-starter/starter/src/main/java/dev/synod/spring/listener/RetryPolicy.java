@@ -1,6 +1,6 @@
 package dev.synod.spring.listener;
 
-import dev.synod.client.Backoff;
+import dev.synod.client.internal.Backoff;
 import java.time.Duration;
 
 /**

@@ -1,8 +1,8 @@
 package dev.synod.spring.listener;
 
-import dev.synod.spring.jdbc.Routing;
-import dev.synod.spring.jpa.SessionConnections;
-import dev.synod.spring.transaction.JdbcTransactions;
+import dev.synod.spring.internal.jdbc.Routing;
+import dev.synod.spring.internal.jpa.SessionConnections;
+import dev.synod.spring.internal.transaction.JdbcTransactions;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import javax.sql.DataSource;

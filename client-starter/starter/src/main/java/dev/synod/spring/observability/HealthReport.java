@@ -1,7 +1,7 @@
 package dev.synod.spring.observability;
 
-import dev.synod.spring.boot.MovedInterface;
-import dev.synod.spring.boot.MovedType;
+import dev.synod.spring.internal.wiring.MovedInterface;
+import dev.synod.spring.internal.wiring.MovedType;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.springframework.boot.context.properties.bind.Binder;

@@ -2,12 +2,12 @@ package dev.synod.spring.observability;
 
 import dev.synod.api.event.Event;
 import dev.synod.client.Events;
-import dev.synod.client.SessionEvents;
-import dev.synod.client.SessionLocks;
-import dev.synod.client.SessionRuns;
+import dev.synod.client.internal.SessionEvents;
+import dev.synod.client.internal.SessionLocks;
+import dev.synod.client.internal.SessionRuns;
+import dev.synod.spring.internal.transaction.TransactionalLocks;
 import dev.synod.spring.listener.CausalCursor;
 import dev.synod.spring.listener.Deliveries;
-import dev.synod.spring.transaction.TransactionalLocks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.synod.spring.observability;
 
-import dev.synod.spring.boot.ConditionalOnMovedType;
-import dev.synod.spring.boot.MovedInterface;
-import dev.synod.spring.boot.MovedType;
+import dev.synod.spring.internal.wiring.ConditionalOnMovedType;
+import dev.synod.spring.internal.wiring.MovedInterface;
+import dev.synod.spring.internal.wiring.MovedType;
 import dev.synod.spring.outbox.Outboxes;
 import dev.synod.spring.outbox.SynodOutboxAutoConfiguration;
 import io.micrometer.core.instrument.Gauge;

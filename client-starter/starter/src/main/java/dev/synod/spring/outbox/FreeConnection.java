@@ -1,8 +1,8 @@
 package dev.synod.spring.outbox;
 
-import dev.synod.spring.jpa.SessionConnections;
-import dev.synod.spring.transaction.JdbcTransactions;
-import dev.synod.spring.transaction.ListenerPhase;
+import dev.synod.spring.internal.jpa.SessionConnections;
+import dev.synod.spring.internal.transaction.JdbcTransactions;
+import dev.synod.spring.internal.transaction.ListenerPhase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.synod.spring.outbox;
 
-import dev.synod.client.SessionBatches;
-import dev.synod.client.Timers;
+import dev.synod.client.internal.SessionBatches;
+import dev.synod.client.internal.Timers;
 import java.util.concurrent.Executor;
 
 /**

@@ -1,8 +1,8 @@
 package dev.synod.spring.outbox;
 
-import dev.synod.client.SerialExecutor;
-import dev.synod.client.Timers;
-import dev.synod.spring.jdbc.Product;
+import dev.synod.client.internal.SerialExecutor;
+import dev.synod.client.internal.Timers;
+import dev.synod.spring.internal.jdbc.Product;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

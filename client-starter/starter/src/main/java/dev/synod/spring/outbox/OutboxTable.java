@@ -3,8 +3,9 @@ package dev.synod.spring.outbox;
 import static java.util.stream.Collectors.joining;
 
 import dev.synod.api.clock.CausalContext;
-import dev.synod.spring.jdbc.Product;
-import dev.synod.spring.jdbc.Table;
+import dev.synod.spring.internal.jdbc.Product;
+import dev.synod.spring.internal.jdbc.Schemas;
+import dev.synod.spring.internal.jdbc.Table;
 import dev.synod.spring.jdbc.TableSchema;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -62,7 +63,7 @@ public final class OutboxTable {
         query(connection, "select 1 from " + rows + " where 1 = 0", none -> true);
         return schema().name().isPresent()
                 ? this
-                : TableSchema.foundBy(connection, TABLE)
+                : Schemas.foundBy(connection, TABLE)
                         .map(name -> new OutboxTable(dataSource(), TableSchema.named(name)))
                         .orElse(this);
     }

@@ -2,15 +2,15 @@ package dev.synod.spring.outbox;
 
 import dev.synod.client.Events.Publication;
 import dev.synod.client.SynodException;
-import dev.synod.spring.aop.PhasedLifecycle;
 import dev.synod.spring.boot.InvalidSettingException;
-import dev.synod.spring.event.OutboxPort;
-import dev.synod.spring.jdbc.Product;
-import dev.synod.spring.jdbc.TableSchema;
+import dev.synod.spring.internal.call.PhasedLifecycle;
+import dev.synod.spring.internal.event.OutboxPort;
+import dev.synod.spring.internal.jdbc.Product;
+import dev.synod.spring.internal.jdbc.Schemas;
+import dev.synod.spring.internal.transaction.DeadlockWatch;
+import dev.synod.spring.internal.transaction.JdbcTransactions;
+import dev.synod.spring.internal.transaction.TransactionEnd;
 import dev.synod.spring.json.ApplicationJson;
-import dev.synod.spring.transaction.DeadlockWatch;
-import dev.synod.spring.transaction.JdbcTransactions;
-import dev.synod.spring.transaction.TransactionEnd;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -164,7 +164,7 @@ public final class Outboxes extends PhasedLifecycle implements OutboxPort {
                             + " synod_outbox_topic in the schema " + table.schemaName(),
                     "Create them with your migrations from dev/synod/spring/outbox/schema-*.sql in the starter, or set"
                             + " synod.client.outbox.initialize=always. If they are in another schema, set "
-                            + TableSchema.SETTING + "." + OR_DISABLE);
+                            + Schemas.SETTING + "." + OR_DISABLE);
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.synod.spring.outbox;
 
-import dev.synod.client.Timers;
-import dev.synod.spring.jdbc.Routing;
-import dev.synod.spring.jdbc.TableSchema;
+import dev.synod.client.internal.Timers;
+import dev.synod.spring.internal.jdbc.Routing;
+import dev.synod.spring.internal.jdbc.Schemas;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -108,7 +108,7 @@ final class Relays {
             return own.or(() -> there.stream().findFirst());
         }
         // Tenants may have a user and a schema each, and no right to another one.
-        var schema = TableSchema.foundBy(connection, OutboxTable.TABLE);
+        var schema = Schemas.foundBy(connection, OutboxTable.TABLE);
         return there.stream()
                 .filter(relay -> relay.table().schema().name().equals(schema))
                 .findFirst()

@@ -1,16 +1,16 @@
 package dev.synod.spring.outbox;
 
-import dev.synod.client.SessionBatches;
-import dev.synod.client.SessionKeeper;
 import dev.synod.client.SynodClient;
-import dev.synod.client.Timers;
-import dev.synod.spring.boot.ClientExecutors;
+import dev.synod.client.internal.SessionBatches;
+import dev.synod.client.internal.SessionKeeper;
+import dev.synod.client.internal.Timers;
 import dev.synod.spring.boot.SynodAutoConfiguration;
-import dev.synod.spring.event.OutboxPort;
-import dev.synod.spring.jdbc.TableInitializer;
-import dev.synod.spring.jdbc.TableSet;
+import dev.synod.spring.internal.event.OutboxPort;
+import dev.synod.spring.internal.jdbc.TableInitializer;
+import dev.synod.spring.internal.jdbc.TableSet;
+import dev.synod.spring.internal.transaction.JdbcTransactions;
+import dev.synod.spring.internal.wiring.ClientExecutors;
 import dev.synod.spring.json.ApplicationJson;
-import dev.synod.spring.transaction.JdbcTransactions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.synod.spring.adapter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.client.HeldLock;
-import dev.synod.client.Timers;
+import dev.synod.client.internal.Timers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import dev.synod.spring.DistributedLock;
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.WhenLost;
 import dev.synod.spring.advisor.SynodAdvisors;
-import dev.synod.spring.aop.Polling;
+import dev.synod.spring.internal.call.Polling;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -2,7 +2,7 @@ package dev.synod.spring.boot;
 
 import static org.mockito.Mockito.mock;
 
-import dev.synod.client.Daemons;
+import dev.synod.client.internal.Daemons;
 import java.time.Clock;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.context.annotation.Bean;

@@ -3,11 +3,11 @@ package dev.synod.spring.boot;
 import static dev.synod.spring.boot.AnnotationsTest.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.client.Daemons;
+import dev.synod.client.internal.Daemons;
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.WhenLost;
 import dev.synod.spring.advisor.SynodAdvisors;
-import dev.synod.spring.leader.ElectionRegistry;
+import dev.synod.spring.internal.leader.ElectionRegistry;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;

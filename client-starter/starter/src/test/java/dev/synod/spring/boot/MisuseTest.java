@@ -12,7 +12,7 @@ import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.Otherwise;
 import dev.synod.spring.WhenLost;
 import dev.synod.spring.aop.MisusedAnnotationException;
-import dev.synod.spring.aop.PhasedLifecycle;
+import dev.synod.spring.internal.call.PhasedLifecycle;
 import io.reactivex.rxjava3.core.Completable;
 import io.reactivex.rxjava3.core.Flowable;
 import io.reactivex.rxjava3.parallel.ParallelFlowable;

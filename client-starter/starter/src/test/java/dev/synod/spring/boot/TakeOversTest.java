@@ -15,7 +15,7 @@ import dev.synod.client.Runs.HungCall;
 import dev.synod.client.Runs.News;
 import dev.synod.client.Runs.Watch;
 import dev.synod.client.SynodException;
-import dev.synod.client.Timers;
+import dev.synod.client.internal.Timers;
 import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.aop.CurrentLease;

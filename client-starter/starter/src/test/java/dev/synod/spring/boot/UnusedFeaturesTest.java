@@ -2,7 +2,7 @@ package dev.synod.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.spring.jdbc.TableInitializer;
+import dev.synod.spring.internal.jdbc.TableInitializer;
 import dev.synod.spring.listener.SynodListenerAutoConfiguration;
 import java.sql.Connection;
 import java.util.List;

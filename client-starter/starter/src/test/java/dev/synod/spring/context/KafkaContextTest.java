@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.fail;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.client.CausalContextHolder;
 import dev.synod.client.Events;
-import dev.synod.spring.aop.CallOrigin;
+import dev.synod.spring.internal.call.CallOrigin;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.boot.SynodFenceAutoConfiguration;
-import dev.synod.spring.jdbc.TableInitializer;
+import dev.synod.spring.internal.jdbc.TableInitializer;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;

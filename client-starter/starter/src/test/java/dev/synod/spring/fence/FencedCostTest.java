@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.spring.Fenced;
 import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.fence.FencedApplicationTest.Scripted;
-import dev.synod.spring.jdbc.TableInitializer;
-import dev.synod.spring.jdbc.TableSchema;
+import dev.synod.spring.internal.jdbc.Schemas;
+import dev.synod.spring.internal.jdbc.TableInitializer;
 import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -112,7 +112,7 @@ class FencedCostTest {
         createTenant();
 
         postgres.run(application -> assertThat(addedRoundTrips(used(application))).isEqualTo(3));
-        postgres.withPropertyValues(TableSchema.SETTING + "=" + schema)
+        postgres.withPropertyValues(Schemas.SETTING + "=" + schema)
                 .run(application -> assertThat(addedRoundTrips(application.getBean(Till.class))).isEqualTo(2));
     }
 

@@ -2,7 +2,7 @@ package dev.synod.spring.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.spring.jdbc.TableInitializer;
+import dev.synod.spring.internal.jdbc.TableInitializer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

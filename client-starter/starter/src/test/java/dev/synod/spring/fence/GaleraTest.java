@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.synod.spring.jdbc.TableInitializer;
+import dev.synod.spring.internal.jdbc.TableInitializer;
 import dev.synod.testreport.Ports;
 import java.io.File;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.client.Partition;
 import dev.synod.spring.aop.CurrentLease;
-import dev.synod.spring.jdbc.TableInitializer;
+import dev.synod.spring.internal.jdbc.TableInitializer;
 import dev.synod.spring.jdbc.TableSchema;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;

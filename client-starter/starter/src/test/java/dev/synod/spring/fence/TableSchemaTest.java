@@ -6,7 +6,7 @@ import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import dev.synod.spring.fence.FencedApplicationTest.Scripted;
 import dev.synod.spring.fence.FencedStartTest.Ledger;
-import dev.synod.spring.jdbc.TableInitializer;
+import dev.synod.spring.internal.jdbc.TableInitializer;
 import dev.synod.spring.jdbc.TableSchema;
 import java.util.UUID;
 import javax.sql.DataSource;

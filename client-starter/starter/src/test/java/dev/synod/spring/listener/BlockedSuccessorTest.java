@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.spring.fence.FenceGuard;
 import dev.synod.spring.fence.Postgres;
-import dev.synod.spring.jdbc.TableInitializer;
+import dev.synod.spring.internal.jdbc.TableInitializer;
 import dev.synod.spring.listener.CausalCursor.Reader;
 import java.time.Duration;
 import java.util.OptionalLong;

@@ -15,7 +15,7 @@ import dev.synod.spring.DistributedLock;
 import dev.synod.spring.Fenced;
 import dev.synod.spring.boot.SynodFenceAutoConfiguration;
 import dev.synod.spring.fence.Postgres;
-import dev.synod.spring.jdbc.TableInitializer;
+import dev.synod.spring.internal.jdbc.TableInitializer;
 import dev.synod.spring.json.ApplicationJson;
 import java.time.Duration;
 import java.time.Instant;

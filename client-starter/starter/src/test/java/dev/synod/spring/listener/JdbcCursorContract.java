@@ -10,7 +10,7 @@ import dev.synod.api.clock.VectorClock;
 import dev.synod.api.event.Event;
 import dev.synod.client.Events;
 import dev.synod.client.Events.Publication;
-import dev.synod.spring.jdbc.TableInitializer;
+import dev.synod.spring.internal.jdbc.TableInitializer;
 import dev.synod.spring.jdbc.TableSchema;
 import dev.synod.spring.listener.CausalCursor.Reader;
 import java.time.Duration;

@@ -11,7 +11,7 @@ import dev.synod.api.event.Event;
 import dev.synod.client.Events;
 import dev.synod.client.Events.Publication;
 import dev.synod.client.Leadership;
-import dev.synod.client.TopicBounds;
+import dev.synod.client.internal.TopicBounds;
 import dev.synod.spring.CausalListener.From;
 import dev.synod.spring.json.ApplicationJson;
 import dev.synod.spring.listener.CausalCursor.Reader;

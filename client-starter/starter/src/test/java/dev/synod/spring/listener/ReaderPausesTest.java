@@ -2,7 +2,7 @@ package dev.synod.spring.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.client.MachineTimers;
+import dev.synod.client.internal.MachineTimers;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.synod.api.BearerToken;
-import dev.synod.client.SecretForms;
 import dev.synod.client.SynodSession;
+import dev.synod.client.internal.SecretForms;
 import dev.synod.client.rest.ClientCredentials;
 import dev.synod.client.rest.RestSettings;
 import dev.synod.client.rest.RestSynodClient;

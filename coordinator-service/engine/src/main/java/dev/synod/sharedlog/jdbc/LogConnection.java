@@ -1,6 +1,6 @@
 package dev.synod.sharedlog.jdbc;
 
-import dev.synod.api.sql.SchemaName;
+import dev.synod.api.internal.sql.SchemaName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

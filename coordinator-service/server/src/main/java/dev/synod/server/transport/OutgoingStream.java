@@ -1,6 +1,6 @@
 package dev.synod.server.transport;
 
-import dev.synod.api.host.HostAddresses;
+import dev.synod.api.internal.host.HostAddresses;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.tls.PeerAuthentication;
 import dev.synod.server.transport.v1.Wire;

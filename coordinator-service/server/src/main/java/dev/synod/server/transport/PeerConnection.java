@@ -1,6 +1,6 @@
 package dev.synod.server.transport;
 
-import dev.synod.client.Backoff;
+import dev.synod.client.internal.Backoff;
 import dev.synod.node.port.PeerMessage;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.tls.Certificates;

@@ -1,6 +1,6 @@
 package dev.synod.server.transport;
 
-import dev.synod.api.host.HostAddresses;
+import dev.synod.api.internal.host.HostAddresses;
 import dev.synod.node.port.NodeRelease;
 import dev.synod.node.port.PeerMessage;
 import dev.synod.node.port.Transport;

@@ -1,6 +1,6 @@
 package dev.synod.server.wiring;
 
-import dev.synod.api.host.LocalHost;
+import dev.synod.api.internal.host.LocalHost;
 import java.util.Optional;
 import java.util.regex.Pattern;
 

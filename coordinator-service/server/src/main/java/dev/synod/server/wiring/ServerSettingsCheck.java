@@ -1,9 +1,9 @@
 package dev.synod.server.wiring;
 
-import dev.synod.api.setting.SettingNames;
-import dev.synod.api.setting.SettingValues;
-import dev.synod.api.setting.Spelling;
-import dev.synod.api.setting.WrongSettingException;
+import dev.synod.api.internal.setting.SettingNames;
+import dev.synod.api.internal.setting.SettingValues;
+import dev.synod.api.internal.setting.Spelling;
+import dev.synod.api.internal.setting.WrongSettingException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;

@@ -68,7 +68,7 @@ final class SourceRules {
     }
 
     private static List<Finding> createsThread(Source source) {
-        var isGuest = !source.isTest() && source.isIn("dev.synod.client", "dev.synod.api.http", "dev.synod.spring");
+        var isGuest = !source.isTest() && source.isIn("dev.synod.client", "dev.synod.spring");
         return isGuest && !source.path().endsWith("/Daemons.java")
                 ? lines(source, line -> CREATES_THREAD.matcher(line).find(), "creates a thread")
                 : List.of();

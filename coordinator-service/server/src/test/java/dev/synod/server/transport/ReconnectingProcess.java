@@ -1,6 +1,6 @@
 package dev.synod.server.transport;
 
-import dev.synod.api.http.HttpConnection;
+import dev.synod.client.internal.http.HttpConnection;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.synod.server.cli.bench;
 
 import dev.synod.api.Session;
-import dev.synod.api.http.HttpConnection;
+import dev.synod.client.internal.http.HttpConnection;
 import dev.synod.server.cli.http.HttpReply;
 import dev.synod.server.cli.http.InstanceClient;
 import java.io.IOException;

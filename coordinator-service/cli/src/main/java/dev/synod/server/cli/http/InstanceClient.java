@@ -2,11 +2,11 @@ package dev.synod.server.cli.http;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.synod.api.BearerToken;
-import dev.synod.api.http.HttpConnection;
-import dev.synod.api.http.HttpConnection.Answer;
-import dev.synod.api.http.HttpConnection.NotConnectedException;
-import dev.synod.api.http.HttpConnection.Request;
-import dev.synod.api.http.PathNames;
+import dev.synod.client.internal.http.HttpConnection;
+import dev.synod.client.internal.http.HttpConnection.Answer;
+import dev.synod.client.internal.http.HttpConnection.NotConnectedException;
+import dev.synod.client.internal.http.HttpConnection.Request;
+import dev.synod.client.internal.http.PathNames;
 import dev.synod.client.rest.ClientCredentials;
 import java.io.IOException;
 import java.io.InterruptedIOException;

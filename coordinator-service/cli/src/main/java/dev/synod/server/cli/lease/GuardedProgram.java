@@ -1,6 +1,6 @@
 package dev.synod.server.cli.lease;
 
-import dev.synod.api.host.LocalHost;
+import dev.synod.api.internal.host.LocalHost;
 import dev.synod.server.cli.http.HttpReply.RefusedException;
 import dev.synod.server.cli.process.ExitCode;
 import dev.synod.server.cli.process.ProcessFamily;

@@ -1,17 +1,17 @@
 package dev.synod.server.cli.lease;
 
-import dev.synod.client.DaemonExecutor;
 import dev.synod.client.Elections;
 import dev.synod.client.Lease;
 import dev.synod.client.Locks;
-import dev.synod.client.MachineTimers;
-import dev.synod.client.SessionElections;
-import dev.synod.client.SessionKeeper;
-import dev.synod.client.SessionLocks;
 import dev.synod.client.SessionSettings;
 import dev.synod.client.StartPolicy;
 import dev.synod.client.SynodClient;
 import dev.synod.client.SynodException;
+import dev.synod.client.internal.DaemonExecutor;
+import dev.synod.client.internal.MachineTimers;
+import dev.synod.client.internal.SessionElections;
+import dev.synod.client.internal.SessionKeeper;
+import dev.synod.client.internal.SessionLocks;
 import dev.synod.client.rest.RestSettings;
 import dev.synod.client.rest.RestSynodClient;
 import dev.synod.server.cli.http.HttpReply;

@@ -1,0 +1,11 @@
+/**
+ * Publishes the result of a method as an event: {@code @CausalEvent}.
+ *
+ * <p>Door: {@link CausalEventGuardFactory}. Imports: {@code spring.aop}, {@code spring.transaction}, {@code client}.
+ *
+ * <p>Read first: {@link ResultPublisher}.
+ */
+@NullMarked
+package dev.synod.spring.internal.event;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,12 @@
+/**
+ * Runs each firing of a schedule once: {@code @OncePerCluster}, and the cron methods of a leader.
+ *
+ * <p>Door: {@link OncePerClusterGuardFactory}, {@link LeaderJobs}, {@link JobRunner}. Imports: {@code spring.aop},
+ * {@code spring.schedule}, {@code spring.leader}, {@code client}.
+ *
+ * <p>Read first: {@link ScheduledJob}, {@link WaitingFirings}.
+ */
+@NullMarked
+package dev.synod.spring.internal.job;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,11 @@
+package dev.synod.spring.internal.wiring;
+
+import java.time.Duration;
+
+/** Work that needs the session. A shutdown waits for each bean of this type before it closes the session. */
+@FunctionalInterface
+public interface SessionWork {
+
+    /** Waits until no such work is running. Returns whether it ended in time. */
+    boolean awaitEnd(Duration patience);
+}

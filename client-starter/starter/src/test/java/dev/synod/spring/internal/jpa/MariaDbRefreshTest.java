@@ -1,0 +1,13 @@
+package dev.synod.spring.internal.jpa;
+
+import dev.synod.spring.fence.MariaDb;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(MariaDb.class)
+class MariaDbRefreshTest extends RefreshContract {
+
+    @Override
+    String[] database() {
+        return new String[] {"spring.datasource.url=" + MariaDb.url().replace("/shop?", "/bank?")};
+    }
+}
