@@ -60,33 +60,31 @@ final class LogReader implements LogState.Listener {
     private final ReadPace pace;
     private final LogUpgrade upgrade;
     private final LogRecovery recovery;
+    private final CallFailures failures = new CallFailures();
 
     private Condition condition = Condition.LOADING;
     private String obstacle = LOADING;
+
+    /** Whether the next call loads the newest snapshot: at the start, and if the rows do not continue the state. */
     private boolean needsSnapshot = true;
 
-    /** How many calls have failed in a row. After an append has failed, only another append starts this at 0. */
-    private int failures;
+    /**
+     * Whether this replica has answered requests from its state. Only then can a session rely on a row that the
+     * database loses. Until then, the state may be far in the past.
+     */
+    private boolean hasServed;
 
-    private boolean hasAppendFailed;
+    /** Whether the last call has read to the end of the log. Only then does this replica append. */
+    private boolean isAtEnd;
 
-    /** Whether the last call has failed, so that the next must wait. */
-    private boolean isBackingOff;
-
-    /** Whether it has served since it loaded the snapshot. Until then, its state may be far in the past. */
-    private boolean isLoaded;
-
-    /** Whether the last call has read to the end of the log. */
-    private boolean isCurrent;
-
-    /** The mark of the row that it has sent and not read yet. */
+    /** The mark of the row that this replica has sent, until it reads that row back. */
     private OptionalLong sent = OptionalLong.empty();
 
-    /** Whether the row that is being applied is that one. */
-    private boolean isOwnRow;
+    /** Whether {@link #applied} is called for the row {@link #sent}, whose requests wait in this replica. */
+    private boolean isApplyingOwnRow;
 
     /** Whether a row's writer has computed other outcomes. Nothing is answered until the replicas agree again. */
-    private boolean differs;
+    private boolean hasDiverged;
 
     private boolean isSealWanted;
     private long now;
@@ -142,7 +140,7 @@ final class LogReader implements LogState.Listener {
     }
 
     private Optional<String> whyLate() {
-        return failures > 0 ? Optional.of(obstacle) : obstacle();
+        return failures.inARow() > 0 ? Optional.of(obstacle) : obstacle();
     }
 
     boolean hasEnded() {
@@ -157,7 +155,7 @@ final class LogReader implements LogState.Listener {
     void suspend() {
         if (!hasEnded()) {
             abandonCall();
-            isLoaded = false;
+            hasServed = false;
             condition = Condition.LOADING;
             obstacle = LOADING;
         }
@@ -174,7 +172,8 @@ final class LogReader implements LogState.Listener {
     }
 
     private boolean isUrgent() {
-        return !isBackingOff && (!isCurrent || condition != Condition.SERVING || requests.hasUnsent() || isSealWanted);
+        return !failures.isBackingOff()
+                && (!isAtEnd || condition != Condition.SERVING || requests.hasUnsent() || isSealWanted);
     }
 
     /** Returns the call that is due. It appends only after a read has succeeded, so an outage leaves little unknown. */
@@ -182,14 +181,14 @@ final class LogReader implements LogState.Listener {
         if (hasEnded()) {
             return Optional.empty();
         }
-        var entries = isCurrent ? entries(time) : List.<RowEntry>of();
+        var entries = isAtEnd ? entries(time) : List.<RowEntry>of();
         if (!entries.isEmpty()) {
             long mark = LogUpgrade.mark(ports.random().below(Long.MAX_VALUE));
             var row = new NewRow(mark, log.last(), log.digest(), RowEntry.encode(entries));
             sent = OptionalLong.of(mark);
             return Optional.of(reading(store -> store.append(row, PAGE)));
         }
-        boolean canWait = isCurrent ? !requests.hasSent() : isBackingOff;
+        boolean canWait = isAtEnd ? !requests.hasSent() : failures.isBackingOff();
         if (canWait && pace.due() - time > 0) {
             return Optional.empty();
         }
@@ -215,7 +214,7 @@ final class LogReader implements LogState.Listener {
     private List<RowEntry> repair() {
         if (log.isFrozen()) {
             return List.of(new RowEntry.Adopt(log.contents()));
-        } else if (differs) {
+        } else if (hasDiverged) {
             return List.of(new RowEntry.Freeze());
         }
         return upgrade.due().map(List::of).orElseGet(recovery::entries);
@@ -234,7 +233,7 @@ final class LogReader implements LogState.Listener {
         var rows = store.read(from, PAGE);
         return time -> {
             needsSnapshot = false;
-            differs = false;
+            hasDiverged = false;
             upgrade.onLoading();
             try {
                 log.load(snapshot);
@@ -250,16 +249,12 @@ final class LogReader implements LogState.Listener {
     // ---- results
 
     void onFailure(LogStoreException failure, long time) {
-        if (failure.mayHaveAppended() || !isCurrent) { // or else a call before has appended the row
+        if (failure.mayHaveAppended() || !isAtEnd) { // or else a call before has appended the row
             requests.sentAreUnknown();
         }
-        hasAppendFailed |= sent.isPresent();
-        isBackingOff = true;
+        failures.onFailure(failure, sent.isPresent());
         abandonCall();
-        pace.afterFailure(time, ++failures);
-        if (failures == 2) { // a connection that breaks once is no outage
-            LOG.log(Level.WARNING, "The log in the database is out of reach: " + failure.getMessage());
-        }
+        pace.afterFailure(time, failures.inARow());
         condition = Condition.UNREACHABLE;
         obstacle = String.valueOf(failure.getMessage());
     }
@@ -267,7 +262,7 @@ final class LogReader implements LogState.Listener {
     private void abandonCall() {
         requests.takeBack();
         sent = OptionalLong.empty();
-        isCurrent = false;
+        isAtEnd = false;
         times().stop();
     }
 
@@ -285,14 +280,8 @@ final class LogReader implements LogState.Listener {
             }
             apply(rows.get(i));
         }
-        isBackingOff = false;
-        if (!hasAppendFailed) {
-            if (failures >= 2) {
-                LOG.log(Level.INFO, "The log in the database is in reach again");
-            }
-            failures = 0;
-        }
-        isCurrent = rows.size() < PAGE;
+        failures.onRead();
+        isAtEnd = rows.size() < PAGE;
         if (log.isSealed()) {
             ports.listener().sealed();
             end(Condition.SEALED, SEALED); // a row after the seal is void
@@ -300,15 +289,15 @@ final class LogReader implements LogState.Listener {
             requests.sentAreUnknown();
             end(Condition.OUTDATED, "the log in the database has feature level " + log.level() + ", but this release"
                     + " of Synod supports only " + FeatureLevel.NEWEST + ". Run the newer release");
-        } else if (isCurrent) {
+        } else if (isAtEnd) {
             onEndOfLog();
         }
     }
 
     private void apply(Row row) {
-        isOwnRow = sent.equals(OptionalLong.of(row.id().mark()));
-        if (!differs && !log.isFrozen() && digests.contradict(row)) {
-            differs = true;
+        isApplyingOwnRow = sent.equals(OptionalLong.of(row.id().mark()));
+        if (!hasDiverged && !log.isFrozen() && digests.contradict(row)) {
+            hasDiverged = true;
             LOG.log(Level.ERROR, "The writer of row " + row.id().number() + " has applied the log differently than"
                     + " this instance. Check whether their releases of Synod differ, and report it");
         }
@@ -322,14 +311,14 @@ final class LogReader implements LogState.Listener {
         expiry.onRow(row, now);
         digests.add(row.id().number(), log.digest());
         if (wasFrozen && !log.isFrozen()) {
-            differs = false;
+            hasDiverged = false;
             digests.restart(row.id().number(), log.digest());
-        } else if (isLoaded && (differs || log.isFrozen())) {
+        } else if (hasServed && (hasDiverged || log.isFrozen())) {
             giveUp(Level.ERROR, "Two instances have applied the log differently. All continue with the state of one");
         }
-        if (isOwnRow) {
+        if (isApplyingOwnRow) {
             databaseOrigin = Optional.of(LogState.timeOf(row).minusNanos(now));
-            hasAppendFailed = false;
+            failures.onOwnRow();
             sent = OptionalLong.empty();
             if (log.weight() / settings.snapshotRows() > snapshots && !log.isTooNew()) {
                 ports.snapshots().accept(log.snapshot());
@@ -343,7 +332,7 @@ final class LogReader implements LogState.Listener {
             abandonCall();
         } else if (!log.isFrozen() && repair().isEmpty()) {
             condition = Condition.SERVING;
-            isLoaded = true;
+            hasServed = true;
             recovery.onServing();
             upgrade.warn();
             firstPositions = log.state().firstPositions();
@@ -359,7 +348,7 @@ final class LogReader implements LogState.Listener {
     private void onBrokenChain(boolean isLoss) {
         long row = log.last().number();
         needsSnapshot = true;
-        if (isLoaded) {
+        if (hasServed) {
             if (isLoss) {
                 recovery.onLoss();
             }
@@ -377,7 +366,7 @@ final class LogReader implements LogState.Listener {
     /** Fails all that relies on the state so far. */
     private void giveUp(Level level, String why) {
         LOG.log(level, why + ". This instance gives up its session, and loads the state again");
-        isLoaded = false;
+        hasServed = false;
         condition = Condition.LOADING;
         obstacle = BROKEN;
         ports.listener().chainBroken();
@@ -399,7 +388,7 @@ final class LogReader implements LogState.Listener {
     @Override
     public void applied(int entry, Command command, ApplyResult result) {
         times().onApplied(command, result.changes(), now);
-        if (isOwnRow && !differs) {
+        if (isApplyingOwnRow && !hasDiverged) {
             requests.applied(entry, result, log.position());
         }
         for (var change : result.changes()) {
@@ -426,7 +415,7 @@ final class LogReader implements LogState.Listener {
     @Override
     public void begun() {
         times().replaceAll(log.state().running(), now);
-        if (isLoaded) {
+        if (hasServed) {
             firstPositions = log.state().firstPositions();
         }
     }

@@ -205,7 +205,16 @@ public final class FenceGuard {
      * @param ofCaller the {@link #boundConnection} from before the method could begin a transaction of its own
      * @param unsynced the rows that it has raised just before it began a writing transaction, by name
      */
-    record Beginning(@Nullable Object ofCaller, Map<String, Raise> unsynced) {}
+    record Beginning(@Nullable Object ofCaller, Map<String, Raise> unsynced) {
+
+        /**
+         * The method's raise of this very row. An application may choose a tenant's database or schema only for the
+         * transaction. Other holders check the row there, so a raise in another database does not count.
+         */
+        Optional<Raise> raiseOf(String name, GuardRow row) {
+            return Optional.ofNullable(unsynced.get(name)).filter(raise -> raise.key().equals(row.key()));
+        }
+    }
 
     /**
      * As {@link #guard(String, long)}, for a method.
@@ -213,48 +222,77 @@ public final class FenceGuard {
      * @param limit for the time between the last check and the commit
      */
     void guard(String name, long fencingToken, Beginning beginning, Optional<IdleLimit> limit) {
+        var transaction = requireSpringTransaction(name);
+        LockedRow.requireNotSuspended(dataSource, name, fencingToken);
+        inTransaction(connection -> {
+            var row = row(connection, name, fencingToken);
+            boolean hasJoined = transaction.equals(beginning.ofCaller());
+            var raise = hasJoined ? Optional.<Raise>empty() : beginning.raiseOf(name, row);
+            var reliableRaise = raise.filter(Raise::isInOnlyTable);
+            int isolation = raise.map(FenceGuard::isolationAfter).orElseGet(row::isolation);
+            var lastCheck = new BeforeCommit(this, name, fencingToken, isolation, reliableRaise, limit);
+            var phase = hasJoined ? phaseOfCaller(lastCheck) : Phase.WORKING; // saves the walk of the stack
+
+            if (reliableRaise.isEmpty()
+                    && (stored.mustStoreFirst(row, isolation) || row.look().orElse(0) < fencingToken)) {
+                storeInTransaction(name, row, phase, hasJoined);
+            }
+            switch (phase) {
+                case WORKING -> TransactionSynchronizationManager.registerSynchronization(lastCheck);
+                case COMMITTING -> {
+                    TransactionSynchronizationManager.registerSynchronization(lastCheck);
+                    lastCheck.check(TransactionSynchronizationManager.isCurrentTransactionReadOnly(), true);
+                }
+                case BESIDE_ANOTHER -> checkEarly(row, lastCheck.withoutLimit(), transaction);
+            }
+        });
+    }
+
+    /** Where the transaction is when a token is guarded. That decides when the token is checked for the last time. */
+    private enum Phase {
+
+        /** Spring will call the check just before the commit. */
+        WORKING,
+
+        /** The commit has begun, and Spring may not call the check. So it is also made at once. */
+        COMMITTING,
+
+        /** Spring may call the check at the commit of another transaction. So it is made at once, and repeated. */
+        BESIDE_ANOTHER
+    }
+
+    private static Phase phaseOfCaller(BeforeCommit lastCheck) {
+        if (mayGoToAnotherTransaction(lastCheck)) {
+            return Phase.BESIDE_ANOTHER;
+        }
+        return ListenerPhase.hasCommitBegun() ? Phase.COMMITTING : Phase.WORKING;
+    }
+
+    private ConnectionHolder requireSpringTransaction(String name) {
         if (!TransactionSynchronizationManager.isActualTransactionActive()
                 || !TransactionSynchronizationManager.isSynchronizationActive()) {
             throw new IllegalStateException("the fencing token of " + name + " can only be checked in a transaction:"
                     + " put @Transactional on the method, or call it in a TransactionTemplate. Its transaction"
                     + " manager must be that of the database, and not Kafka's");
         }
-        if (!(boundConnection() instanceof ConnectionHolder holder)) {
+        if (!(boundConnection() instanceof ConnectionHolder transaction)) {
             throw new IllegalStateException("the guard row of " + name + " is in another DataSource than the current"
                     + " transaction: define a FenceGuard bean for the DataSource of the transaction manager. JTA is"
                     + " not supported");
         }
-        LockedRow.requireNotSuspended(dataSource, name, fencingToken);
-        inTransaction(connection -> {
-            var row = row(connection, name, fencingToken);
-            boolean hasJoined = holder.equals(beginning.ofCaller());
-            // An application may choose a tenant's database or schema only for the transaction. Other holders check
-            // the row there, so the token must be in it before the first read.
-            var inSameDatabase = Optional.ofNullable(beginning.unsynced().get(name))
-                    .filter(left -> !hasJoined && left.key().equals(row.key()));
-            var reliable = inSameDatabase.filter(Raise::isInOnlyTable);
-            int isolation = inSameDatabase.map(FenceGuard::isolationAfter).orElseGet(row::isolation);
-            var lastCheck = new BeforeCommit(this, name, fencingToken, isolation, reliable, limit);
-            boolean isAcross = hasJoined && mayGoToAnotherTransaction(lastCheck);
-            if (reliable.isEmpty() && (stored.mustStoreFirst(row, isolation) || row.look().orElse(0) < fencingToken)) {
-                if (row.raise()) {
-                    requireNoneRemoved(row, isAcross || (hasJoined && ListenerPhase.hasCommitBegun()));
-                }
-                LockedRow.note(dataSource, name);
-                // In both cases, the commit that Spring reports may not be that of this connection.
-                row.keyInMySql()
-                        .filter(key -> !isAcross && !(hasJoined && ListenerPhase.isAfterCompletion()))
-                        .ifPresent(stored::addAfterCommit);
-            }
-            if (isAcross) {
-                checkEarly(row, lastCheck.withoutLimit(), holder);
-                return;
-            }
-            TransactionSynchronizationManager.registerSynchronization(lastCheck);
-            if (hasJoined && ListenerPhase.hasCommitBegun()) { // a new transaction saves the walk of the stack
-                lastCheck.check(TransactionSynchronizationManager.isCurrentTransactionReadOnly(), true);
-            }
-        });
+        return transaction;
+    }
+
+    /** Writes the token in the transaction of the work, which keeps the row locked until it ends. */
+    private void storeInTransaction(String name, GuardRow row, Phase phase, boolean hasJoined) {
+        if (row.raise()) {
+            requireNoneRemoved(row, phase != Phase.WORKING);
+        }
+        LockedRow.note(dataSource, name);
+        // Beside another transaction, and after a completion, the commit that Spring reports may be another one's.
+        row.keyInMySql()
+                .filter(key -> phase != Phase.BESIDE_ANOTHER && !(hasJoined && ListenerPhase.isAfterCompletion()))
+                .ifPresent(stored::addAfterCommit);
     }
 
     /**
