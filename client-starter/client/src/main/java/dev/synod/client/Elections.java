@@ -17,17 +17,12 @@ public interface Elections {
 
     /**
      * As {@link #stand}, but behind all candidates that stand in that way. If one of them comes while this process
-     * leads, it gives the lead up within half a minute. An implementation without an order of candidates just stands.
+     * leads, it gives the lead up within half a minute.
      */
-    default Candidacy standBack(String election) {
-        return stand(election);
-    }
+    Candidacy standBack(String election);
 
-    /**
-     * Calls the listener for each existing and future candidacy of this process. An application's own implementation
-     * may not support this; then the listener is never called.
-     */
-    default void onStanding(Consumer<Candidacy> listener) {}
+    /** Calls the listener for each existing and future candidacy of this process. */
+    void onCandidacy(Consumer<Candidacy> listener);
 
     /** This process's part in one election. */
     interface Candidacy {
@@ -47,14 +42,10 @@ public interface Elections {
          * Whether Synod has said in the current session who leads, or this process has withdrawn. Until then,
          * {@link #leadership} is empty because nothing is known yet. Ask for the lead again after this has become true.
          */
-        default boolean isDecided() {
-            return true;
-        }
+        boolean isDecided();
 
         /** Runs the action once: now if {@link #isDecided} is true, or else in another thread when it becomes true. */
-        default void onDecided(Runnable action) {
-            action.run();
-        }
+        void onDecided(Runnable action);
 
         /** Calls the listener each time this process begins to lead, and now if it already leads. */
         void onGranted(Consumer<Leadership> listener);
@@ -67,7 +58,7 @@ public interface Elections {
          * <p>After an outage and at a shutdown, running listeners of {@link #onGranted} and running actions of
          * {@link Lease#onLost} count as work too.
          */
-        default void keepLeadWhile(BooleanSupplier isAtWork) {}
+        void keepLeadWhile(BooleanSupplier isAtWork);
 
         /** Gives up the lead and leaves the election, until {@link #standAgain}. */
         void withdraw();

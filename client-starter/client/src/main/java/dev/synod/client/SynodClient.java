@@ -72,9 +72,7 @@ public interface SynodClient {
      * Begins a release, and does not wait. It is tried once: unless the result is true, call {@link #release}. Returns
      * empty, and does nothing, if this client would save nothing by that.
      */
-    default Optional<CompletableFuture<Boolean>> beginRelease(String lock, String hold) {
-        return Optional.empty();
-    }
+    Optional<CompletableFuture<Boolean>> beginRelease(String lock, String hold);
 
     /** Releases a hold with an end time, but keeps its lock taken until so long after the grant. */
     void release(String lock, String hold, Duration keepFor);
@@ -180,5 +178,5 @@ public interface SynodClient {
      * Tells the listener where the cluster began that gave a successful answer, before the request returns. That is how
      * a process notices a restore or a new cluster. A client that wraps another one must pass this on.
      */
-    default void onFirstPositions(Consumer<FirstPositions> listener) {}
+    void onFirstPositions(Consumer<FirstPositions> listener);
 }

@@ -107,10 +107,10 @@ public final class Replica implements Coordinator {
 
     private void tellCondition() {
         if (reader.condition() != Condition.LOADING && !started.isDone()) {
-            started.complete(standing());
+            started.complete(logStatus());
         }
         if (reader.hasEnded()) {
-            ended.complete(standing());
+            ended.complete(logStatus());
         }
     }
 
@@ -152,11 +152,11 @@ public final class Replica implements Coordinator {
 
     @Override
     public String levelRemedy() {
-        return standing().levelObstacle().orElse("Try again.");
+        return logStatus().levelObstacle().orElse("Try again.");
     }
 
     /** Does not wait for the database. */
-    public ReplicaStatus standing() {
+    public ReplicaStatus logStatus() {
         var log = reader.log();
         return locked(() -> new ReplicaStatus(
                 reader.condition(),

@@ -65,10 +65,10 @@ public final class Batcher<C, A> {
     private long lingersUntil = heldBackUntil;
     private long watcherWakesAt = heldBackUntil;
 
-    /** Until when a command of {@link #ask} is company for the last one of {@link #tell}. */
-    private long companyUntil = heldBackUntil;
+    /** Until when a command of {@link #ask} counts as following the last one of {@link #tell}. */
+    private long followsUntil = heldBackUntil;
 
-    private boolean hadCompany;
+    private boolean wasFollowed;
     private boolean hasWatcher;
 
     /** @param executor needs a thread for each task. If it has none, pending commands fail with its rejection */
@@ -78,7 +78,7 @@ public final class Batcher<C, A> {
         this.executor = executor;
     }
 
-    /** Sends a command whose caller waits. It waits for no company, and this thread may send it before it returns. */
+    /** Sends a command whose caller waits. It waits for no other one, and this thread may send it before it returns. */
     public CompletableFuture<A> ask(C command) {
         var entry = entry(command, true);
         sendIfFree(List.of(entry));
@@ -91,15 +91,15 @@ public final class Batcher<C, A> {
     }
 
     /**
-     * Sends a command in another thread. It lingers if the last such command had company soon: a release and the next
-     * acquire of a loop then share a batch, and no other release is late.
+     * Sends a command in another thread. It lingers if another command soon followed the last such one: a release and
+     * the next acquire of a loop then share a batch, and no other release is late.
      */
     public CompletableFuture<A> tell(C command) {
         lock.lock();
         try {
-            var linger = hadCompany ? limits.linger() : Duration.ZERO;
-            companyUntil = System.nanoTime() + limits.linger().toNanos();
-            hadCompany = false;
+            var linger = wasFollowed ? limits.linger() : Duration.ZERO;
+            followsUntil = System.nanoTime() + limits.linger().toNanos();
+            wasFollowed = false;
             return tell(command, linger);
         } finally {
             lock.unlock();
@@ -149,7 +149,7 @@ public final class Batcher<C, A> {
         lock.lock();
         try {
             long now = System.nanoTime();
-            hadCompany |= now - companyUntil < 0;
+            wasFollowed |= now - followsUntil < 0;
             lingersUntil = now;
             boolean othersWait = pending.stream().anyMatch(Entry::isAsked);
             own.forEach(this::add);

@@ -39,7 +39,7 @@ final class KeyClaims {
     private final SessionPartitions.Context context;
     private final PartitionListener listener;
     private final Executor callbacks;
-    private final Semaphore room;
+    private final Semaphore keyPermits;
     private final List<SerialExecutor> lanes;
 
     /** The name of the member's candidate, and the beginning of all others. Short, since each read has them all. */
@@ -52,7 +52,7 @@ final class KeyClaims {
     private long lastCandidate;
     private boolean isClosed;
     private boolean hasPlanned;
-    private boolean lacksRoom;
+    private boolean isAtKeyLimit;
 
     /** @param callbacks calls the listener, one call at a time */
     KeyClaims(
@@ -67,7 +67,7 @@ final class KeyClaims {
         this.context = context;
         this.listener = listener;
         this.callbacks = callbacks;
-        room = context.room().apply(session);
+        keyPermits = context.keyPermits().apply(session);
         lanes = Stream.generate(() -> new SerialExecutor(context.executor())).limit(LANES).toList();
     }
 
@@ -99,13 +99,13 @@ final class KeyClaims {
                 .toList();
     }
 
-    /** Whether it owns all that the last plan has given it, as far as there is room. */
+    /** Whether it owns all that the last plan has given it, up to the limit of keys. */
     synchronized boolean hasItsShare() {
         return hasPlanned && claims.values().stream().allMatch(claim -> claim.owned.isPresent());
     }
 
-    synchronized boolean lacksRoom() {
-        return lacksRoom;
+    synchronized boolean isAtKeyLimit() {
+        return isAtKeyLimit;
     }
 
     /** Tells the others which keys this process knows, and gives up all other keys. */
@@ -155,7 +155,7 @@ final class KeyClaims {
                 .filter(instance -> instance.session().equals(session.session()))
                 .findAny()
                 .orElse(new Participant(session.session(), Optional.empty(), List.of()));
-        var standing = compare(self, requests);
+        var inCluster = compare(self, requests);
         boolean isAnnounced = self.offer().equals(Optional.of(keys.offer()));
         if (!isAnnounced) {
             requests.add(announce());
@@ -172,8 +172,8 @@ final class KeyClaims {
                 requests.add(withdraw(claim));
             }
         }
-        lacksRoom = false;
-        plan.wanted().stream().filter(name -> !standing.containsKey(name)).forEach(name -> ask(name, requests));
+        isAtKeyLimit = false;
+        plan.wanted().stream().filter(name -> !inCluster.containsKey(name)).forEach(name -> ask(name, requests));
         return requests;
     }
 
@@ -183,18 +183,18 @@ final class KeyClaims {
 
     /** Learns which keys were granted or taken away. Returns the claims that the cluster has too, by their keys. */
     private Map<String, KeyClaim> compare(Participant self, List<CompletableFuture<?>> requests) {
-        var standing = new HashMap<String, KeyClaim>();
+        var inCluster = new HashMap<String, KeyClaim>();
         for (var there : self.claims()) {
             var claim = claims.get(there.key());
             if (claim != null && claim.candidate.equals(there.candidate())) {
-                standing.put(there.key(), there);
+                inCluster.put(there.key(), there);
             } else { // a late request has entered it again, or its withdrawal is on its way
                 var election = PartitionNames.beforeKey(group) + there.key();
                 requests.add(send(election, () -> context.client().withdraw(election, there.candidate())));
             }
         }
         for (var claim : List.copyOf(claims.values())) {
-            var token = Optional.ofNullable(standing.get(claim.name)).flatMap(KeyClaim::fencingToken);
+            var token = Optional.ofNullable(inCluster.get(claim.name)).flatMap(KeyClaim::fencingToken);
             if (claim.owned.isEmpty()) {
                 token.ifPresent(term -> granted(claim, term));
             } else if (!token.equals(claim.owned.map(Lease::fencingToken))) {
@@ -203,19 +203,19 @@ final class KeyClaims {
                 requests.add(withdraw(claim));
             }
         }
-        return standing;
+        return inCluster;
     }
 
     /** Enters a candidate for the key, or repeats the request for one that the cluster does not have. */
     private void ask(String name, List<CompletableFuture<?>> requests) {
         var key = keys.byName().get(name);
-        if (key != null && !claims.containsKey(name) && room.tryAcquire()) {
+        if (key != null && !claims.containsKey(name) && keyPermits.tryAcquire()) {
             var election = PartitionNames.beforeKey(group) + name;
             claims.put(name, new Claim(name, key, election, member + "-" + ++lastCandidate, Optional.empty()));
         }
         var claim = claims.get(name);
         if (claim == null) {
-            lacksRoom = true;
+            isAtKeyLimit = true;
             return;
         }
         requests.add(send(claim.election, () -> {
@@ -267,7 +267,7 @@ final class KeyClaims {
             return CompletableFuture.completedFuture(true);
         }
         claims.remove(claim.name);
-        return withdraw(claim.election, claim.candidate).whenComplete((any, failure) -> room.release());
+        return withdraw(claim.election, claim.candidate).whenComplete((any, failure) -> keyPermits.release());
     }
 
     /** If the session is over, its closer withdraws what protects no work. */

@@ -14,7 +14,7 @@ final class LongWait {
     /** The longest time that one request may wait. After 60 s, nginx would take the node for failed. */
     static final Duration ONE_WAIT = Duration.ofSeconds(30);
 
-    /** A node that has no room for one more wait answers at once. */
+    /** A node at its limit of waiting requests answers at once. */
     private static final Duration SHORTEST_PART = Duration.ofSeconds(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(LongWait.class);

@@ -47,8 +47,8 @@ final class PartitionMember implements Partitions.Membership {
     /** How long the members get to agree on their keys. The first to know new ones would otherwise take them all. */
     private static final Duration TO_AGREE = Duration.ofSeconds(1);
 
-    /** Nothing reports that another group has made room. */
-    private static final Duration WITHOUT_ROOM = Duration.ofSeconds(1);
+    /** Nothing reports that another group has given keys up. */
+    private static final Duration AT_KEY_LIMIT = Duration.ofSeconds(1);
 
     /** Nothing reports that the last session with another count has ended. */
     private static final Duration WITH_OTHER_COUNT = Duration.ofSeconds(1);
@@ -276,20 +276,20 @@ final class PartitionMember implements Partitions.Membership {
                 reportShare(mine);
             }
         }
-        var wait = soon.orElse(mine.lacksRoom() ? WITHOUT_ROOM : LongWait.ONE_WAIT);
+        var wait = soon.orElse(mine.isAtKeyLimit() ? AT_KEY_LIMIT : LongWait.ONE_WAIT);
         long size = seen.instances().stream().mapToLong(instance -> instance.claims().size()).sum();
         later(BETWEEN_READS.plus(FOR_EACH_KEY.multipliedBy(size)), () -> read(mine, seen.version(), wait));
     }
 
     private void reportShare(KeyClaims mine) {
         var now = "owns " + mine.owned().size() + " keys of " + group;
-        if (mine.lacksRoom()) {
+        if (mine.isAtKeyLimit()) {
             now += ", and leaves others without an owner: an instance has at most " + PartitionNames.MOST_KEYS
                     + " keys, in all groups together. Start more instances, or use fewer keys";
         }
         if (!now.equals(share)) {
             share = now;
-            LOG.atLevel(mine.lacksRoom() ? Level.WARN : Level.INFO).log(now);
+            LOG.atLevel(mine.isAtKeyLimit() ? Level.WARN : Level.INFO).log(now);
         }
     }
 

@@ -82,7 +82,7 @@ public final class SessionElections implements Elections {
     }
 
     @Override
-    public synchronized void onStanding(Consumer<Candidacy> listener) {
+    public synchronized void onCandidacy(Consumer<Candidacy> listener) {
         listeners.add(listener);
         candidacies.values().forEach(listener);
     }

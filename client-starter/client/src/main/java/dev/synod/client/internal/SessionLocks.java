@@ -114,7 +114,7 @@ public final class SessionLocks implements Locks {
             keeper.awaitFirstAnswer(); // or a short wait would fail at the start, although the cluster is healthy
         }
         int had = depth.getAsInt();
-        // Each depth has its own places: callers with fewer locks may wait for a hold in theirs.
+        // Each depth has its own permits: callers with fewer locks may wait for a hold in theirs.
         var queue = had == 0 ? wanted.name() : wanted.name() + " " + had;
         return queues.inTurn(queue, Timers.finite(wait), () -> takeUntil(wanted, had, end));
     }
@@ -280,7 +280,7 @@ public final class SessionLocks implements Locks {
         private final String hold;
 
         /** A late duplicate of a request can take the hold out of the queue. */
-        private boolean hasLostPlace;
+        private boolean wasDequeued;
 
         Acquiring(Wanted wanted, ActiveSession active, long end) {
             this.wanted = wanted;
@@ -335,14 +335,14 @@ public final class SessionLocks implements Locks {
             return LongWait.part("the lock " + wanted.name(), timers, end, () -> ask(ONE_WAIT, Optional.of(true)));
         }
 
-        /** Whether time is left, and the place in the queue was lost, given up early, or ended with the session. */
+        /** Whether time is left, and the request was dequeued, gave up early, or ended with the session. */
         boolean mayRepeat(long callersEnd) {
             boolean isTimeOver = left(callersEnd).isZero();
             if (isTimeOver && !active.isAlive()) {
                 throw new SynodException.Unavailable(
                         "this process lost its session while it waited for the lock " + wanted.name());
             }
-            return !isTimeOver && (hasLostPlace || end != callersEnd || !active.isAlive());
+            return !isTimeOver && (wasDequeued || end != callersEnd || !active.isAlive());
         }
 
         /** The first release may overtake the request for the hold, above all if this thread was interrupted. */
@@ -363,8 +363,8 @@ public final class SessionLocks implements Locks {
             if (!(failed instanceof SynodException.Refused refused)) {
                 return false;
             }
-            hasLostPlace = refused.type() == ProblemType.HOLD_RELEASED;
-            return hasLostPlace || refused.type() == ProblemType.LOCK_UNAVAILABLE;
+            wasDequeued = refused.type() == ProblemType.HOLD_RELEASED;
+            return wasDequeued || refused.type() == ProblemType.LOCK_UNAVAILABLE;
         }
 
         private Optional<Held> admitted(long token) {

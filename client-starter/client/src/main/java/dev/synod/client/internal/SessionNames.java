@@ -105,7 +105,7 @@ public final class SessionNames {
     /** Notes the jobs and elections that are known before their first use. */
     public synchronized void expect(Collection<String> jobs, Collection<String> elections) {
         Stream.concat(jobs.stream().flatMap(this::ofJob), elections.stream().flatMap(this::ofElection))
-                .filter(this::hasRoom)
+                .filter(this::isWithinLimit)
                 .forEach(use -> note(new Status(use, Optional.empty(), Optional.empty())));
     }
 
@@ -203,7 +203,7 @@ public final class SessionNames {
     }
 
     private synchronized boolean isMissing(Use use, ActiveSession active) {
-        return !isGranted(use, active) && hasRoom(use);
+        return !isGranted(use, active) && isWithinLimit(use);
     }
 
     private void declareMissing(ActiveSession active, List<Use> wanted) {
@@ -383,7 +383,7 @@ public final class SessionNames {
                 .equals(Optional.of(active));
     }
 
-    private boolean hasRoom(Use use) {
+    private boolean isWithinLimit(Use use) {
         return ofKind(use).size() < MOST || status(use).isPresent();
     }
 

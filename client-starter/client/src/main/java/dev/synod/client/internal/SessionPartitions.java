@@ -20,12 +20,12 @@ import java.util.stream.IntStream;
 /** Makes this process a member of groups of partitions, again with each new session. */
 public final class SessionPartitions implements Partitions {
 
-    /** Leaves room for the key in the 200 characters of a name. */
+    /** Leaves space for the key in the 200 characters of a name. */
     private static final Pattern GROUP = Pattern.compile("(?!synod\\.)[A-Za-z0-9][A-Za-z0-9._:-]{0,99}");
 
     private final Context context;
     private final Map<String, PartitionMember> members = new HashMap<>();
-    private final Map<ActiveSession, Semaphore> rooms = new WeakHashMap<>();
+    private final Map<ActiveSession, Semaphore> permitsBySession = new WeakHashMap<>();
 
     /**
      * Each group occupies one thread of the executor with a long poll.
@@ -41,14 +41,14 @@ public final class SessionPartitions implements Partitions {
             Executor executor,
             SessionNames names,
             UnaryOperator<String> asName) {
-        context = new Context(client, keeper, timers, executor, names, asName, this::room);
+        context = new Context(client, keeper, timers, executor, names, asName, this::keyPermits);
         keeper.onOpened(this::opened);
     }
 
     /**
      * What all groups share.
      *
-     * @param room has a permit for each further key that a session may own or await
+     * @param keyPermits has a permit for each further key that a session may own or await
      */
     record Context(
             SynodClient client,
@@ -57,7 +57,7 @@ public final class SessionPartitions implements Partitions {
             Executor executor,
             SessionNames names,
             UnaryOperator<String> asName,
-            Function<ActiveSession, Semaphore> room) {}
+            Function<ActiveSession, Semaphore> keyPermits) {}
 
     /**
      * Checks the name that a group has in the cluster.
@@ -104,9 +104,9 @@ public final class SessionPartitions implements Partitions {
         members.values().forEach(PartitionMember::begin);
     }
 
-    private Semaphore room(ActiveSession active) {
-        synchronized (rooms) {
-            return rooms.computeIfAbsent(active, first -> new Semaphore(PartitionNames.MOST_KEYS));
+    private Semaphore keyPermits(ActiveSession active) {
+        synchronized (permitsBySession) {
+            return permitsBySession.computeIfAbsent(active, first -> new Semaphore(PartitionNames.MOST_KEYS));
         }
     }
 }

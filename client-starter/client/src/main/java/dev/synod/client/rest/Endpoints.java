@@ -236,8 +236,8 @@ final class Endpoints {
                 return once();
             }
             var window = windows.computeIfAbsent(new Kind(request.path(), request.mayWait()), first -> newWindow.get());
-            try (var place = window.enter(nanosLeft()).orElseThrow(this::notSent)) {
-                isLate |= place.hasWaited();
+            try (var permit = window.enter(nanosLeft()).orElseThrow(this::notSent)) {
+                isLate |= permit.hasWaited();
                 return once();
             }
         }

@@ -23,7 +23,7 @@ final class RequestWindow {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition answered = lock.newCondition();
-    private final ArrayDeque<Place> taken = new ArrayDeque<>();
+    private final ArrayDeque<Permit> taken = new ArrayDeque<>();
 
     RequestWindow(int size, Duration newFor) {
         this.size = size;
@@ -35,8 +35,8 @@ final class RequestWindow {
         return new RequestWindow(64, Duration.ofMillis(100));
     }
 
-    /** The place of one request. Close it when the request has ended. */
-    final class Place implements AutoCloseable {
+    /** The permit of one request. Close it when the request has ended. */
+    final class Permit implements AutoCloseable {
 
         private long newUntil;
         private boolean hasWaited;
@@ -58,25 +58,25 @@ final class RequestWindow {
     }
 
     /** Waits until a request may be sent. Empty if the patience ends first, or if the thread is interrupted. */
-    Optional<Place> enter(long patienceNanos) {
-        var place = new Place();
-        place.hasWaited = queue.isLocked() || queue.hasQueuedThreads() || !tryTake(place);
+    Optional<Permit> enter(long patienceNanos) {
+        var permit = new Permit();
+        permit.hasWaited = queue.isLocked() || queue.hasQueuedThreads() || !tryTake(permit);
         try {
-            boolean isTaken = !place.hasWaited || await(place, System.nanoTime() + patienceNanos);
-            return isTaken ? Optional.of(place) : Optional.empty();
+            boolean isTaken = !permit.hasWaited || await(permit, System.nanoTime() + patienceNanos);
+            return isTaken ? Optional.of(permit) : Optional.empty();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return Optional.empty();
         }
     }
 
-    private boolean await(Place place, long deadline) throws InterruptedException {
+    private boolean await(Permit permit, long deadline) throws InterruptedException {
         if (!queue.tryLock(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
             return false;
         }
         lock.lock();
         try {
-            while (!tryTake(place)) {
+            while (!tryTake(permit)) {
                 long now = System.nanoTime();
                 if (deadline - now <= 0) {
                     return false;
@@ -90,15 +90,15 @@ final class RequestWindow {
         }
     }
 
-    private boolean tryTake(Place place) {
+    private boolean tryTake(Permit permit) {
         lock.lock();
         try {
             long now = System.nanoTime();
             if (taken.size() == size && taken.getFirst().newUntil - now <= 0) {
                 taken.removeFirst();
             }
-            place.newUntil = now + newForNanos;
-            return taken.size() < size && taken.add(place);
+            permit.newUntil = now + newForNanos;
+            return taken.size() < size && taken.add(permit);
         } finally {
             lock.unlock();
         }

@@ -44,6 +44,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -388,6 +389,11 @@ class ScriptedClient implements SynodClient {
     @Override
     public Relation relation(String event, String other) {
         throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Optional<CompletableFuture<Boolean>> beginRelease(String lock, String hold) {
+        return Optional.empty();
     }
 
     @Override

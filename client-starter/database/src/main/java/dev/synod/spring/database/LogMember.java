@@ -72,7 +72,7 @@ final class LogMember extends PhasedLifecycle implements DatabaseMode, ReplicaLi
             requireState(started.replica());
             suspendUnlessRunning();
         }
-        var here = EmbeddedSynodClient.over(started.replica(), () -> switch (started.replica().standing().condition()) {
+        var here = EmbeddedSynodClient.over(started.replica(), () -> switch (started.replica().logStatus().condition()) {
             case LOADING, SERVING, UNREACHABLE, DAMAGED -> false;
             case OUTDATED, SEALED, STOPPED -> true;
         });
@@ -93,7 +93,7 @@ final class LogMember extends PhasedLifecycle implements DatabaseMode, ReplicaLi
     }
 
     private void requireState(Replica replica) {
-        var status = replica.started().completeOnTimeout(replica.standing(), LOADING_SECONDS, TimeUnit.SECONDS).join();
+        var status = replica.started().completeOnTimeout(replica.logStatus(), LOADING_SECONDS, TimeUnit.SECONDS).join();
         boolean isLasting = switch (status.condition()) {
             case LOADING, SERVING, UNREACHABLE -> false;
             case SEALED -> !hasEndpoints;

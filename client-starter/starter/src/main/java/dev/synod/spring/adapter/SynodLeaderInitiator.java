@@ -47,7 +47,7 @@ public final class SynodLeaderInitiator
     private final String role;
     private final String election;
     private final ApplicationEventPublisher events;
-    private final Context context = new Standing();
+    private final Context context = new RoleContext();
     private final AtomicBoolean running = new AtomicBoolean();
     private final AtomicInteger leaving = new AtomicInteger();
     private volatile boolean isReady;
@@ -84,7 +84,7 @@ public final class SynodLeaderInitiator
         return List.of(election);
     }
 
-    private final class Standing implements Context {
+    private final class RoleContext implements Context {
 
         /**
          * False as soon as a stop or a yield begins, since they wait for listeners that work while they lead. Also

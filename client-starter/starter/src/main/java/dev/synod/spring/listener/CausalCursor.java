@@ -28,9 +28,7 @@ public interface CausalCursor {
     void begin(Reader reader, long sequence);
 
     /** Sets the cursor that the reader has taken to this sequence, forward or back: an operator has moved it. */
-    default void moveTo(Reader reader, long sequence) {
-        begin(reader, sequence);
-    }
+    void moveTo(Reader reader, long sequence);
 
     /** The names of the listeners that have a cursor in this topic. They tell a renamed listener from a new one. */
     default List<String> listeners(String topic) {

@@ -100,7 +100,7 @@ final class ClusterCursor {
 
     /** Tells where the reader goes on, once its own store has that too. This confirms an operator's move. */
     void confirm(Cursor cursor, long passed) {
-        var store = dependencies.place();
+        var store = dependencies.cursorStore();
         if (passed != cursor.sequence()
                 || cursor.pending().isPresent()
                 || cursor.holds() != listener.holds()

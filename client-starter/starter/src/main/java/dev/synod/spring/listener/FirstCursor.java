@@ -83,7 +83,7 @@ final class FirstCursor {
         if (!goesOn.getAsBoolean()) { // the search for the last event may have ended early
             throw new CancellationException("the reader has stopped");
         }
-        var cursor = create(first, dependencies.place());
+        var cursor = create(first, dependencies.cursorStore());
         LOG.info("listener {} had no cursor in the cluster, and begins at event {} of {}",
                 listener.name(), cursor.sequence() + 1, listener.topic());
         return cursor;

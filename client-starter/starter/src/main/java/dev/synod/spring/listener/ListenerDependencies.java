@@ -40,7 +40,7 @@ record ListenerDependencies(
         return stores.get();
     }
 
-    Cursor.Store place() {
+    Cursor.Store cursorStore() {
         return store().isPresent() ? Cursor.Store.database : Cursor.Store.cluster;
     }
 

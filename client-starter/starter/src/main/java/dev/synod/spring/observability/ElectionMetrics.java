@@ -33,7 +33,7 @@ record ElectionMetrics(SynodSession session, Elections elections, ElectionRegist
         Gauge.builder("synod.locks.held", session, ElectionMetrics::held)
                 .description("Locks that this process holds")
                 .register(registry);
-        elections.onStanding(candidacy -> bind(candidacy, registry));
+        elections.onCandidacy(candidacy -> bind(candidacy, registry));
     }
 
     private static long held(SynodSession session) {

@@ -22,7 +22,7 @@ final class ElectionReport {
     ElectionReport(SynodSession session, Elections elections, ElectionRegistry registry) {
         this.session = session;
         this.registry = registry;
-        elections.onStanding(candidacy -> candidacies.put(candidacy.election(), candidacy));
+        elections.onCandidacy(candidacy -> candidacies.put(candidacy.election(), candidacy));
     }
 
     /**

@@ -86,7 +86,7 @@ public final class SynodObservationAutoConfiguration {
 
         @Bean
         @ConditionalOnMissingBean
-        ElectionMetrics synodStandingMeters(SynodSession session, Elections elections, SynodAdvisors advice) {
+        ElectionMetrics synodElectionMetrics(SynodSession session, Elections elections, SynodAdvisors advice) {
             return new ElectionMetrics(session, elections, advice.elections());
         }
 

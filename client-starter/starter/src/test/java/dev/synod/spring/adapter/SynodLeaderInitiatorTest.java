@@ -3,8 +3,8 @@ package dev.synod.spring.adapter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.synod.client.Elections;
 import dev.synod.client.Leadership;
+import dev.synod.spring.internal.leader.PlainElections;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,8 @@ class SynodLeaderInitiatorTest {
 
     private final List<String> heard = new ArrayList<>();
     private Lead lead = new Lead();
-    private final SynodLeaderInitiator initiator = new SynodLeaderInitiator(Stood::new, "reports", this::hear);
+    private final SynodLeaderInitiator initiator =
+            new SynodLeaderInitiator(PlainElections.of(Stood::new), "reports", this::hear);
     private Runnable whileGranted = () -> {};
     private Runnable whileRevoked = () -> {};
     private Runnable whileWithdrawing = () -> {};
@@ -235,7 +236,7 @@ class SynodLeaderInitiatorTest {
     @ParameterizedTest
     @CsvSource({"file pollers, filesha256-[0-9a-f]{64}", "files, files", "files-, files-", "sha256-sums, sha256-sums"})
     void onlyARoleThatIsNoValidNameGetsADigest(String role, String expected) {
-        Elections elections = election -> {
+        PlainElections elections = election -> {
             assertThat(election).matches(expected);
             return new Stood(election);
         };
@@ -311,7 +312,7 @@ class SynodLeaderInitiatorTest {
     }
 
     /** Leads as soon as somebody asks. */
-    private final class Stood implements Elections.Candidacy {
+    private final class Stood implements PlainElections.PlainCandidacy {
 
         private final String election;
 

@@ -1,7 +1,6 @@
 package dev.synod.spring.boot;
 
 import dev.synod.api.Run;
-import dev.synod.client.Elections;
 import dev.synod.client.Elections.Candidacy;
 import dev.synod.client.HeldLock;
 import dev.synod.client.Leadership;
@@ -17,6 +16,7 @@ import dev.synod.client.Runs.HungCall;
 import dev.synod.client.Runs.News;
 import dev.synod.client.Runs.Watch;
 import dev.synod.client.SynodException;
+import dev.synod.spring.internal.leader.PlainElections;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /** A cluster of one process that a test decides for. */
-final class FakeCluster implements Locks, Elections, Runs {
+final class FakeCluster implements Locks, PlainElections, Runs {
 
     final List<String> story = new CopyOnWriteArrayList<>();
     final Map<String, FakeCandidacy> candidacies = new ConcurrentHashMap<>();
@@ -135,7 +135,7 @@ final class FakeCluster implements Locks, Elections, Runs {
         return Optional.of(lease);
     }
 
-    final class FakeCandidacy implements Candidacy {
+    final class FakeCandidacy implements PlainCandidacy {
 
         private final String election;
         private final List<Consumer<Leadership>> listeners = new ArrayList<>();

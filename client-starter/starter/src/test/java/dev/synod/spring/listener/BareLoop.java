@@ -10,6 +10,7 @@ import dev.synod.client.internal.MachineTimers;
 import dev.synod.client.internal.Naming;
 import dev.synod.spring.CausalListener.From;
 import dev.synod.spring.CausalListener.WhenTrimmed;
+import dev.synod.spring.internal.leader.PlainElections;
 import dev.synod.spring.listener.SynodListenerProperties.Place;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -32,7 +33,7 @@ record BareLoop(Events events, CausalCursor store, Deliveries deliveries) {
     void run(Listener listener, Leadership lead) {
         try (var timers = new MachineTimers()) {
             var dependencies = new ListenerDependencies(
-                    election -> {
+                    (PlainElections) election -> {
                         throw new UnsupportedOperationException();
                     },
                     events,

@@ -63,7 +63,7 @@ class SynodObservationAutoConfigurationTest {
         plain.withClassLoader(new FilteredClassLoader(library)).run(context -> {
             assertThat(context).hasNotFailed().hasSingleBean(SynodAdvisors.class);
             assertThat(context.getBean(Locks.class)).extracting("locks").isInstanceOf(SessionLocks.class);
-            assertThat(context.containsBean("synodStandingMeters")).isEqualTo(library.endsWith("observation"));
+            assertThat(context.containsBean("synodElectionMetrics")).isEqualTo(library.endsWith("observation"));
         });
     }
 

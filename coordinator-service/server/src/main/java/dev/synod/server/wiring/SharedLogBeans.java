@@ -59,7 +59,7 @@ class SharedLogBeans {
     @Bean
     ClusterSettings clusterFacts(Replica replica, SharedLogLocation location, InstanceBeans.Identity identity) {
         Supplier<Cluster.Database> database = () -> {
-            var status = replica.standing();
+            var status = replica.logStatus();
             return new Cluster.Database(location.toString(), status.row(), status.obstacle());
         };
         return new ClusterSettings(
@@ -78,14 +78,14 @@ class SharedLogBeans {
 
     @Bean("turning")
     HealthIndicator liveness(Replica replica) {
-        return () -> replica.standing().condition() == ReplicaStatus.Condition.STOPPED
+        return () -> replica.logStatus().condition() == ReplicaStatus.Condition.STOPPED
                 ? Health.down().build()
                 : Health.up().build();
     }
 
     @Bean("standing")
     HealthIndicator readiness(Replica replica) {
-        return () -> replica.standing()
+        return () -> replica.logStatus()
                 .obstacle()
                 .map(why -> Health.outOfService().withDetail("obstacle", why))
                 .orElseGet(Health::up)

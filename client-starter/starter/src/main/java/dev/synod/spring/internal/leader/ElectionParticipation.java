@@ -44,7 +44,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionParticipation.class);
 
     /** Half of the time that {@link DrainedLead#handOverAll} waits for a hand-over. */
-    private static final Duration LONGEST_RINGING = Duration.ofSeconds(1);
+    private static final Duration LOSS_ACTIONS_TIMEOUT = Duration.ofSeconds(1);
 
     private final String election;
     private final Supplier<Elections> elections;
@@ -250,7 +250,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
 
     private void interrupt(Candidacy shared) {
         shared.leadership().ifPresent(lead -> givenUp = lead);
-        ring(watch -> true).awaitEnd(LONGEST_RINGING);
+        notifyLost(watch -> true).awaitEnd(LOSS_ACTIONS_TIMEOUT);
     }
 
     @Override
@@ -269,13 +269,13 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
     public void withdraw(Candidacy shared) {
         interrupt(shared); // a withdrawal reports no loss
         shared.withdraw();
-        ring(watch -> !watch.lease().isValid()); // of a lead that was granted meanwhile
+        notifyLost(watch -> !watch.lease().isValid()); // of a lead that was granted meanwhile
     }
 
     /** Uses a thread for each call: a cancelled stage runs the application's dependent stages, which may be slow. */
-    private DaemonThreads ring(Predicate<Watch> which) {
+    private DaemonThreads notifyLost(Predicate<Watch> which) {
         var threads = new DaemonThreads();
-        watches.stream().filter(which).forEach(watch -> threads.run("synod-lead-lost-" + election, watch::ring));
+        watches.stream().filter(which).forEach(watch -> threads.run("synod-lead-lost-" + election, watch::notifyLost));
         return threads;
     }
 
@@ -343,7 +343,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
         var watch = new Watch(lease, action, new AtomicBoolean());
         watches.add(watch);
         if (lease.equals(givenUp) || !lease.isValid()) {
-            watch.ring();
+            watch.notifyLost();
         }
         watch(lease); // the call may come from an earlier listener of the grant
         return () -> {
@@ -358,7 +358,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
      */
     public void watch(Lease lead) {
         if (!lead.equals(watched.getAndSet(lead))) {
-            lead.onLost(() -> ring(watch -> watch.lease().fencingToken() == lead.fencingToken()));
+            lead.onLost(() -> notifyLost(watch -> watch.lease().fencingToken() == lead.fencingToken()));
         }
     }
 
@@ -371,7 +371,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
 
     private record Watch(Lease lease, Runnable action, AtomicBoolean rung) {
 
-        void ring() {
+        void notifyLost() {
             if (rung.compareAndSet(false, true)) {
                 action.run();
             }

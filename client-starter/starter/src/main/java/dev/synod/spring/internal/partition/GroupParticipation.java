@@ -160,21 +160,21 @@ final class GroupParticipation {
         if (watched.add(partition)) {
             partition.onLost(() -> watches.forEach((other, lease) -> {
                 if (lease.equals(partition)) {
-                    ring(other);
+                    notifyLost(other);
                 }
             }));
         }
         if (!partition.isValid()) {
-            ring(action);
+            notifyLost(action);
         }
         return () -> watches.remove(action);
     }
 
     void interrupt() {
-        watches.keySet().forEach(this::ring);
+        watches.keySet().forEach(this::notifyLost);
     }
 
-    private void ring(Runnable action) {
+    private void notifyLost(Runnable action) {
         if (watches.remove(action) != null) {
             action.run();
         }

@@ -2,12 +2,12 @@ package dev.synod.spring.internal.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.client.Elections;
 import dev.synod.client.Leadership;
 import dev.synod.client.Lease;
 import dev.synod.client.internal.MachineTimers;
 import dev.synod.spring.internal.leader.ElectionParticipation;
 import dev.synod.spring.internal.leader.ElectionRegistry;
+import dev.synod.spring.internal.leader.PlainElections;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ class FirstAnswerTest {
     private static final Duration LONG = Duration.ofMinutes(10);
 
     private final Undecided candidacy = new Undecided();
-    private final ElectionRegistry registry = new ElectionRegistry(() -> election -> candidacy);
+    private final ElectionRegistry registry = new ElectionRegistry(() -> PlainElections.of(election -> candidacy));
     private final ElectionParticipation seed = registry.of("seed");
 
     @Test
@@ -88,7 +88,7 @@ class FirstAnswerTest {
     }
 
     /** A candidacy of which the cluster has said nothing yet. */
-    private static final class Undecided implements Elections.Candidacy {
+    private static final class Undecided implements PlainElections.PlainCandidacy {
 
         private final CompletableFuture<Boolean> asked = new CompletableFuture<>();
         private final List<Runnable> waiting = new ArrayList<>();

@@ -3,9 +3,9 @@ package dev.synod.spring.internal.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.synod.client.Elections;
 import dev.synod.client.Leadership;
 import dev.synod.spring.internal.leader.ElectionParticipation;
+import dev.synod.spring.internal.leader.PlainElections;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -23,7 +23,8 @@ class GuardSaboteurTest {
     @EnumSource
     void theStandingKeepsTheLaw(GuardLaw law) {
         law.tryOn(client -> {
-            var status = new ElectionParticipation("reports", () -> election -> new Candidate(client));
+            var status = new ElectionParticipation(
+                    "reports", () -> PlainElections.of(election -> new Candidate(client)));
             status.begin();
             return status;
         });
@@ -44,7 +45,7 @@ class GuardSaboteurTest {
     }
 
     /** The client's candidacy: it leads where the client says so. */
-    private record Candidate(Supplier<Optional<Leadership>> client) implements Elections.Candidacy {
+    private record Candidate(Supplier<Optional<Leadership>> client) implements PlainElections.PlainCandidacy {
 
         @Override
         public String election() {

@@ -2,7 +2,6 @@ package dev.synod.spring.internal.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.client.Elections;
 import dev.synod.client.Leadership;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +18,7 @@ class ElectionRegistryTest {
 
     private final List<String> withdrawn = new CopyOnWriteArrayList<>();
     private final CountDownLatch heard = new CountDownLatch(1);
-    private final ElectionRegistry standings = new ElectionRegistry(() -> Silent::new);
+    private final ElectionRegistry standings = new ElectionRegistry(() -> PlainElections.of(Silent::new));
 
     @Test
     void noElectionWaitsForAnothersToBeHandedOverAndTheStopForNoneThatIsNotHeard() {
@@ -47,7 +46,7 @@ class ElectionRegistryTest {
     }
 
     /** A candidacy of which the cluster hears late. */
-    private final class Silent implements Elections.Candidacy {
+    private final class Silent implements PlainElections.PlainCandidacy {
 
         private final String election;
 
