@@ -50,6 +50,8 @@
     <module>coordinator-service/engine</module>
     <module>spec</module>
     <module>coordinator-service/cli</module>
+    <module>house</module>
+    <module>coordinator-service/demo</module>
     <module>coordinator-service/server</module>
     <module>coordinator-service/processes</module>
     <module>client-starter/starter</module>

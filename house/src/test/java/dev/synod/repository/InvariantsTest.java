@@ -1,9 +1,10 @@
-package dev.synod.server.house;
+package dev.synod.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.StateInvariant;
 import dev.synod.paxos.PaxosInvariant;
+import dev.synod.testreport.Repository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.regex.Pattern;

@@ -1,7 +1,8 @@
-package dev.synod.server.house;
+package dev.synod.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testreport.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ import java.nio.file.Path;
  */
 record GeneratedPart(String document, String name) {
 
-    private static final String REMEDY = "mvn test -pl coordinator-service/server -am -Dtest=GeneratedDocumentsTest"
+    private static final String REMEDY = "mvn test -pl house -am -Dtest=GeneratedDocumentsTest"
             + " -Dsurefire.failIfNoSpecifiedTests=false -Dsynod.write=true";
 
     void mustBe(String expected) throws IOException {

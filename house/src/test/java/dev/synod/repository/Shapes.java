@@ -1,4 +1,4 @@
-package dev.synod.server.house;
+package dev.synod.repository;
 
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.MethodTree;

@@ -1,7 +1,8 @@
-package dev.synod.server.house;
+package dev.synod.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testreport.Repository;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

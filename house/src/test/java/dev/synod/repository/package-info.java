@@ -6,6 +6,6 @@
  * <p>Read first: {@link SourceRules}, then {@link Words}; {@link SourceRulesBiteTest} shows each rule red.
  */
 @NullMarked
-package dev.synod.server.house;
+package dev.synod.repository;
 
 import org.jspecify.annotations.NullMarked;

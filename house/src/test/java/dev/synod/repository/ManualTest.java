@@ -1,8 +1,10 @@
-package dev.synod.server.house;
+package dev.synod.repository;
 
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testreport.Readme;
+import dev.synod.testreport.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.synod.server.house;
+package dev.synod.repository;
 
 /** A place where a rule does not hold. */
 record Finding(String path, long line, String what) {

@@ -1,4 +1,4 @@
-package dev.synod.server.house;
+package dev.synod.repository;
 
 import java.util.ArrayList;
 import java.util.List;

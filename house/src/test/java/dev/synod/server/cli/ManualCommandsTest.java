@@ -3,7 +3,7 @@ package dev.synod.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.synod.server.house.Readme;
+import dev.synod.testreport.Readme;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ManualCommandsTest {
 
     /** The launcher does these itself. */
-    private static final List<String> OF_THE_LAUNCHER = List.of("install", "build", "image", "simulate");
+    private static final List<String> OF_THE_LAUNCHER = List.of("install", "build", "image", "simulate", "demo");
 
     private static final Pattern WORD = Pattern.compile("'[^']*'|\\S+");
 

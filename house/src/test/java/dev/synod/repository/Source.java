@@ -1,4 +1,4 @@
-package dev.synod.server.house;
+package dev.synod.repository;
 
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.util.JavacTask;

@@ -1,4 +1,4 @@
-package dev.synod.server.house;
+package dev.synod.testreport;
 
 import java.io.IOException;
 import java.nio.file.Path;

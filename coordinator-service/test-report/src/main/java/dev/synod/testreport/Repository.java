@@ -1,4 +1,4 @@
-package dev.synod.server.house;
+package dev.synod.testreport;
 
 import java.io.IOException;
 import java.nio.charset.MalformedInputException;
@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The checkout that the tests run in. */
-final class Repository {
+public final class Repository {
 
     private static final Set<String> NOT_OURS =
             Set.of(".git", "target", "synod-data", "states", ".idea", ".vscode", ".settings", "node_modules");
@@ -26,7 +26,7 @@ final class Repository {
     }
 
     /** Found upwards from where the tests run: the folder with the launcher. */
-    static Repository here() {
+    public static Repository here() {
         for (var folder = Path.of("").toAbsolutePath(); folder != null; folder = folder.getParent()) {
             if (Files.isRegularFile(folder.resolve("synod")) && Files.isRegularFile(folder.resolve("pom.xml"))) {
                 return new Repository(folder);
@@ -35,12 +35,12 @@ final class Repository {
         throw new IllegalStateException("no launcher above " + Path.of("").toAbsolutePath());
     }
 
-    Path root() {
+    public Path root() {
         return root;
     }
 
     /** All that is not built, fetched or stored by a run, by path from the root. */
-    List<Path> files() throws IOException {
+    public List<Path> files() throws IOException {
         var files = new TreeSet<Path>();
         Files.walkFileTree(root, new SimpleFileVisitor<>() {
             @Override
@@ -67,12 +67,12 @@ final class Repository {
         return List.copyOf(files);
     }
 
-    Stream<Path> java() throws IOException {
+    public Stream<Path> java() throws IOException {
         return files().stream().filter(path -> path.toString().endsWith(".java"));
     }
 
     /** The text of a file; empty where it is none. */
-    Optional<String> text(Path path) throws IOException {
+    public Optional<String> text(Path path) throws IOException {
         try {
             return Optional.of(Files.readString(root.resolve(path)));
         } catch (MalformedInputException binary) {
@@ -81,7 +81,7 @@ final class Repository {
     }
 
     /** The texts of the files under a folder whose names end so, joined. */
-    String textUnder(String folder, String... endings) throws IOException {
+    public String textUnder(String folder, String... endings) throws IOException {
         var all = new StringBuilder();
         for (var path : files()) {
             if (path.startsWith(folder) && Stream.of(endings).anyMatch(path.toString()::endsWith)) {

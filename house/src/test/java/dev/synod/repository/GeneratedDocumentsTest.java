@@ -1,4 +1,4 @@
-package dev.synod.server.house;
+package dev.synod.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +9,7 @@ import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreeScanner;
+import dev.synod.testreport.Repository;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

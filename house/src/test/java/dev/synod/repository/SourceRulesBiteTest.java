@@ -1,4 +1,4 @@
-package dev.synod.server.house;
+package dev.synod.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.synod.server.house;
+package dev.synod.server;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
