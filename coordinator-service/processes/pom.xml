@@ -16,6 +16,12 @@
   <dependencies>
     <dependency>
       <groupId>dev.synod</groupId>
+      <artifactId>synod-demo</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
       <artifactId>synod-server</artifactId>
       <version>${project.version}</version>
       <classifier>classes</classifier>
@@ -81,11 +87,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <synod.jar>${project.basedir}/../server/target/synod-server-${project.version}.jar</synod.jar>
-          </systemPropertyVariables>
-        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -153,6 +153,7 @@ class LauncherTest {
                 #!/bin/sh
                 echo "[INFO] Building Synod sample $*"
                 mkdir -p coordinator-service/server/target client-starter/sample/target
+                mkdir -p coordinator-service/demo/target/classes
                 touch coordinator-service/server/target/synod-server-0.3.0.jar
                 touch client-starter/sample/target/synod-sample-0.3.0.jar
                 """);
@@ -164,7 +165,7 @@ class LauncherTest {
         assertThat(demo.said()).contains("coordinator-service/server,client-starter/sample");
         assertThat(demo.said().lines())
                 .anyMatch(line -> line.contains("-Ddev.synod.demo.sample=") && line.contains(sample.toString())
-                        && line.endsWith(" demo --once"));
+                        && line.contains("-XX:+ExitOnOutOfMemoryError") && line.endsWith(" demo --once"));
         assertThat(synod("demo").said()).doesNotContain("building");
         assertThat(synod("status").said()).doesNotContain("synod-sample");
 
@@ -313,7 +314,7 @@ class LauncherTest {
         Files.createDirectories(checkout.resolve("coordinator-service/server/target"));
         Files.createFile(checkout.resolve("coordinator-service/server/target/synod-server-0.3.0.jar"));
 
-        for (var verb : List.of("server", "demo", "status")) {
+        for (var verb : List.of("server", "status")) {
             assertThat(synod(verb).said()).contains("-XX:+ExitOnOutOfMemoryError");
         }
         assertThat(synod("server").said()).contains("-XX:+UseG1GC");

@@ -94,6 +94,16 @@ public final class SynodCli {
     static CommandLine line(Verbs verbs, String verb) {
         var line = new CommandLine(new SynodCli(), verbs);
         verbs.addTo(line, verb);
+        return configured(line);
+    }
+
+    /** Runs a verb that this jar does not have, with the same help and errors. Returns its exit code. */
+    public static int run(Class<?> verb, String[] arguments) {
+        silenceLog();
+        return configured(new CommandLine(new SynodCli()).addSubcommand(verb)).execute(arguments);
+    }
+
+    private static CommandLine configured(CommandLine line) {
         return line.registerConverter(Duration.class, OptionValues::duration)
                 .registerConverter(URI.class, OptionValues::url)
                 .setOut(new PrintWriter(System.out, true, Charset.defaultCharset())) // the parser's hides errors

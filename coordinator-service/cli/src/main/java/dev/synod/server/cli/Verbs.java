@@ -18,7 +18,6 @@ import dev.synod.server.cli.command.TopicsCommand;
 import dev.synod.server.cli.command.TransferCommand;
 import dev.synod.server.cli.command.UpgradeCommand;
 import dev.synod.server.cli.command.WhyCommand;
-import dev.synod.server.cli.demo.DemoCommand;
 import dev.synod.server.cli.doctor.DoctorCommand;
 import dev.synod.server.cli.lease.LeadCommand;
 import dev.synod.server.cli.lease.LockCommand;
@@ -42,7 +41,6 @@ record Verbs(SnapshotTools backups, TokenTools tokens) implements CommandLine.IF
     private static Map<String, Class<?>> classes() {
         var classes = new LinkedHashMap<String, Class<?>>();
         classes.put("server", ServerCommand.class);
-        classes.put("demo", DemoCommand.class);
         classes.put("status", StatusCommand.class);
         classes.put("doctor", DoctorCommand.class);
         classes.put("why", WhyCommand.class);

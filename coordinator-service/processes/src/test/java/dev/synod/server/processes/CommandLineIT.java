@@ -329,16 +329,14 @@ class CommandLineIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            frob                        | The commands are server, demo, status, doctor, why, locks
+            frob                        | The commands are server, status, doctor, why, locks
             lock --tll 3s x -- ls       | Unknown option: '--tll'
             lock x                      | COMMAND
             lock --ttl 3 x -- ls        | Write 250ms, 30s, 5m or PT30S
             status --url ftp://x        | is not the URL of an instance
             status --url a_b:7171       | Give the service an alias without one
-            demo --rounds 0             | --rounds must be 1 or more
             server name=value           | write settings as --property=value
             server --synod.node.id 1    | write settings as --property=value
-            demo --data pom.xml         | no directory can be made at pom.xml
             """)
     void aWrongLineIsToldInASentenceWithAHint(String line, String hint) {
         var wrong = Verb.run(line.split(" "));

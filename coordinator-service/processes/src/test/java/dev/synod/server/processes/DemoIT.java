@@ -8,6 +8,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The demo, as a reader runs it. That each of its five rounds holds is tried by {@code .ci/run}. */
 @Timeout(600)
@@ -47,11 +49,16 @@ class DemoIT {
         }
     }
 
-    @Test
-    void wantsADirectoryOfItsOwn() {
-        var demo = Verb.run("demo", "--data", "src");
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --data src     | --data must be a new or an empty directory
+            --data pom.xml | no directory can be made at pom.xml
+            --rounds 0     | --rounds must be 1 or more
+            """)
+    void aWrongLineIsToldInASentenceWithAHint(String line, String hint) {
+        var demo = Verb.startDemo(line.split(" "));
 
         assertThat(demo.exitCode()).isEqualTo(2);
-        assertThat(demo.said()).contains("--data must be a new or an empty directory");
+        assertThat(demo.said()).contains(hint, "synod demo --help for details").hasLineCount(3);
     }
 }

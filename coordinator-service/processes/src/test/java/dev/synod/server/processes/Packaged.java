@@ -1,5 +1,6 @@
 package dev.synod.server.processes;
 
+import dev.synod.testreport.Repository;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,8 +20,9 @@ final class Packaged {
             .flatMap(options -> options)
             .toList();
 
-    static final String APPLICATION =
-            "@" + Path.of(System.getProperty("synod.jar")).resolveSibling("application").resolve("options");
+    static final Path OPTIONS = Repository.here().root().resolve("coordinator-service/server/target/application/options");
+
+    static final String APPLICATION = "@" + OPTIONS;
 
     private Packaged() {}
 

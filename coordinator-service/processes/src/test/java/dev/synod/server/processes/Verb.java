@@ -1,5 +1,7 @@
 package dev.synod.server.processes;
 
+import dev.synod.demo.DemoCommand;
+import dev.synod.testreport.Jvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,9 +27,11 @@ final class Verb implements AutoCloseable {
         return start(arguments[0], Packaged.verb(List.of(arguments)));
     }
 
-    /** Starts the demo; its nodes are of the same program. */
+    /** Starts the demo as the launcher does, but without the sample. */
     static Verb startDemo(String... options) {
-        return start(Stream.concat(Stream.of("demo"), Stream.of(options)).toArray(String[]::new));
+        var arguments = Stream.concat(Stream.of("demo"), Stream.of(options)).toArray(String[]::new);
+        var jvm = Jvm.with("-XX:TieredStopAtLevel=1", "-Ddev.synod.demo.server=" + Packaged.OPTIONS);
+        return start("demo", jvm.running(DemoCommand.class, arguments).command());
     }
 
     /** Starts any program; {@code name} begins the name of the file into which it speaks. */

@@ -1,5 +1,6 @@
-package dev.synod.server.cli.demo;
+package dev.synod.demo;
 
+import dev.synod.server.cli.SynodCli;
 import dev.synod.server.cli.output.Terminal;
 import dev.synod.server.cli.process.ExitCode;
 import dev.synod.server.cli.process.StopSignal;
@@ -25,8 +26,7 @@ import picocli.CommandLine.Spec;
         name = "demo",
         description = {
             "Starts three nodes as three processes on this machine, demonstrates what they promise, and keeps them "
-                    + "running for your own requests until Ctrl-C. From a checkout, it also runs the sample "
-                    + "application.",
+                    + "running for your own requests until Ctrl-C. It also runs the sample application.",
             "",
             "The nodes listen on 7171, 7181 and 7191, or on free ports if one of those is in use or another demo "
                     + "runs."
@@ -53,6 +53,11 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
+
+    /** The first argument is {@code demo}. */
+    public static void main(String[] arguments) {
+        System.exit(SynodCli.run(DemoCommand.class, arguments));
+    }
 
     @Override
     public Integer call() throws Exception {

@@ -1,4 +1,4 @@
-package dev.synod.server.cli.demo;
+package dev.synod.demo;
 
 import dev.synod.api.Cluster;
 import dev.synod.server.cli.process.ProcessTermination;

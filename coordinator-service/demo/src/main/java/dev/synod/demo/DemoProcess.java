@@ -1,4 +1,4 @@
-package dev.synod.server.cli.demo;
+package dev.synod.demo;
 
 import dev.synod.server.cli.http.InstanceClient;
 import java.io.IOException;

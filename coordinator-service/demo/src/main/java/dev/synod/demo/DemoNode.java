@@ -1,9 +1,7 @@
-package dev.synod.server.cli.demo;
+package dev.synod.demo;
 
 import dev.synod.server.cli.process.ParentWatch;
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,19 +49,12 @@ final class DemoNode extends DemoProcess {
         return new DemoNode(place, home, command);
     }
 
-    /** Starts the same program with the same Java as this process. */
+    /** Starts the packaged server with the same Java as this process. The launcher names the file of its options. */
     private static List<String> java() {
-        var classPath = System.getProperty("java.class.path");
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(JVM);
-        if (classPath.endsWith(".jar") && !classPath.contains(File.pathSeparator)) {
-            // A build leaves options for a quick start beside the jar; an installed server has none.
-            var options = Path.of(classPath).resolveSibling("options");
-            command.addAll(Files.isRegularFile(options) ? List.of("@" + options) : List.of("-jar", classPath));
-        } else {
-            command.addAll(List.of("-cp", classPath, "dev.synod.server.SynodServer"));
-        }
+        command.add("@" + System.getProperty("dev.synod.demo.server"));
         return command;
     }
 

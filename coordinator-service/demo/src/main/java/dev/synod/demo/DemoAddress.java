@@ -1,4 +1,4 @@
-package dev.synod.server.cli.demo;
+package dev.synod.demo;
 
 import java.io.IOException;
 import java.net.InetAddress;

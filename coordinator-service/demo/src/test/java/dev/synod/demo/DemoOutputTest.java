@@ -1,4 +1,4 @@
-package dev.synod.server.cli.demo;
+package dev.synod.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

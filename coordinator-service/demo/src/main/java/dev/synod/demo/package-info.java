@@ -6,6 +6,6 @@
  * <p>Read first: {@link ClusterWalk}, then {@link DemoCluster}; {@link SampleWalk} for the sample.
  */
 @NullMarked
-package dev.synod.server.cli.demo;
+package dev.synod.demo;
 
 import org.jspecify.annotations.NullMarked;

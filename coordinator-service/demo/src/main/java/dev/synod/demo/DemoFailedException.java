@@ -1,4 +1,4 @@
-package dev.synod.server.cli.demo;
+package dev.synod.demo;
 
 /** A step of the demo failed. */
 final class DemoFailedException extends Exception {
