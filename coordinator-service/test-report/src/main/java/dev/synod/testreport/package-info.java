@@ -1,8 +1,8 @@
 /**
- * Reports the tests of a build: a line for each class, a command that repeats each failure, and the slowest classes.
+ * What the tests of all modules share: the report of a build, waiting, processes, nodes and PostgreSQL.
  *
  * <p>Door: {@link dev.synod.testreport.ClassReporter}, which JUnit finds, and {@link dev.synod.testreport.BuildReport}.
- * Imports: JUnit's launcher.
+ * Imports: JUnit's launcher, Awaitility.
  *
  * <p>Read first: {@code docs/contributing.md}.
  */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.spring.database.Branch.Audit;
 import dev.synod.spring.database.Branch.Teller;
+import dev.synod.testreport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +82,7 @@ final class BranchFaults {
     private void awaitWork() {
         long credits = number(books, "select cents from account");
         long reports = number(books, "select count(*) from report");
-        Eventually.holds("work goes on, with the seed " + seed, () ->
+        Await.eventually("work goes on, with the seed " + seed, () ->
                 number(books, "select cents from account") > credits
                         && number(books, "select count(*) from report") > reports);
     }
@@ -91,7 +92,7 @@ final class BranchFaults {
         var last = Branch.start(url, List.of(Teller.class, Audit.class), "synod.client.listener.cursor=database");
         try (last) {
             long all = last.bean(Teller.class).credit().balance();
-            Eventually.holds("all are heard", () -> number(books, "select count(*) from heard") >= all);
+            Await.eventually("all are heard", () -> number(books, "select count(*) from heard") >= all);
         }
         long balance = number(books, "select cents from account");
         var each = LongStream.rangeClosed(1, balance).boxed().toList();

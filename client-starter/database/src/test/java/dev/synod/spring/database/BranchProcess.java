@@ -7,6 +7,7 @@ import dev.synod.spring.database.Branch.Audit;
 import dev.synod.spring.database.Branch.Reports;
 import dev.synod.spring.database.Branch.Teller;
 import dev.synod.spring.database.DatabaseLimitsTest.OftenTruncated;
+import dev.synod.testreport.Await;
 import dev.synod.testreport.Jvm;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -48,7 +49,7 @@ final class BranchProcess implements AutoCloseable {
 
     /** Waits for the answers to all that it was told, and returns them. */
     List<String> answers() throws IOException {
-        Eventually.holds("an answer in " + log, () -> said().size() == asked);
+        Await.eventually("an answer in " + log, () -> said().size() == asked);
         return said();
     }
 

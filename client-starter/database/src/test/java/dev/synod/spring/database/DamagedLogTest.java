@@ -13,6 +13,7 @@ import dev.synod.sharedlog.LogStore.StoredSnapshot;
 import dev.synod.spring.database.Branch.Audit;
 import dev.synod.spring.database.Branch.Reports;
 import dev.synod.spring.database.Branch.Teller;
+import dev.synod.testreport.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -59,8 +60,8 @@ class DamagedLogTest {
             for (int round = 1; round <= 3; round++) {
                 long balance = branch.bean(Teller.class).credit().balance();
                 long reports = number(books, "select count(*) from report");
-                Eventually.holds("it hears", () -> number(books, "select max(balance) from heard") == balance);
-                Eventually.holds("its job runs", () -> number(books, "select count(*) from report") > reports);
+                Await.eventually("it hears", () -> number(books, "select max(balance) from heard") == balance);
+                Await.eventually("its job runs", () -> number(books, "select count(*) from report") > reports);
 
                 emptyAllTables(url);
             }
@@ -83,10 +84,10 @@ class DamagedLogTest {
             emptyAllTables(url);
 
             try (var next = other.locks().acquire("door", Duration.ofSeconds(30))) {
-                Eventually.holds("the old lock is lost", () -> !old.isValid());
+                Await.eventually("the old lock is lost", () -> !old.isValid());
                 assertThat(next.fencingToken()).isGreaterThan(old.fencingToken());
             }
-            Eventually.holds("it has a session", () -> one.bean(SynodSession.class).session().isPresent());
+            Await.eventually("it has a session", () -> one.bean(SynodSession.class).session().isPresent());
             locks(one);
             assertThat(Databases.level(url)).isEqualTo(12);
         }
@@ -113,7 +114,7 @@ class DamagedLogTest {
             store.append(new NewRow(1, last.id(), last.digest(), NONSENSE), 1);
             named = "row " + number(Databases.jdbc(url), "select n from synod_log where mark = 1") + " of synod_log";
 
-            Eventually.holds("it has stopped", () -> branch.bean(SynodSession.class).lastFailure().contains(named));
+            Await.eventually("it has stopped", () -> branch.bean(SynodSession.class).lastFailure().contains(named));
             assertThatThrownBy(() -> locks(branch)).hasMessageContaining(named);
         }
 

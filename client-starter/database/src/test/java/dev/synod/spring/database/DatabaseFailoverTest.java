@@ -8,6 +8,7 @@ import dev.synod.client.SynodSession;
 import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.fence.FenceGuard;
 import dev.synod.spring.fence.StaleFencingTokenException;
+import dev.synod.testreport.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,7 +47,7 @@ class DatabaseFailoverTest {
                 primary.stop();
                 Databases.jdbc(standby.url()).execute("select pg_promote()");
 
-                Eventually.holds("the other has it", () -> {
+                Await.eventually("the other has it", () -> {
                     try (var next = other.locks().acquire("account", WAIT)) {
                         other.bean(FenceGuard.class).raise("account", next.fencingToken());
                         return true;
@@ -54,11 +55,11 @@ class DatabaseFailoverTest {
                 });
                 assertThat(number(Databases.jdbc(standby.url()), "select token from synod_fence"))
                         .isGreaterThan(old.fencingToken());
-                Eventually.holds("the old holder knows", () -> !old.isValid());
+                Await.eventually("the old holder knows", () -> !old.isValid());
                 assertThatThrownBy(() -> one.bean(FenceGuard.class).raise("account", old.fencingToken()))
                         .isInstanceOf(StaleFencingTokenException.class);
                 old.close();
-                Eventually.holds("it locks again", () -> one.locks().tryAcquire("account", WAIT).isPresent());
+                Await.eventually("it locks again", () -> one.locks().tryAcquire("account", WAIT).isPresent());
             }
         }
     }
@@ -71,17 +72,17 @@ class DatabaseFailoverTest {
             var runs = "select count(*) from done where job = 'fenced'";
             var branch = Branch.start(ofEither(primary, standby), List.of(Depot.class), "synod.client.process=depot");
             try (branch) {
-                Eventually.holds("it runs", () -> number(books, runs) > 0);
+                Await.eventually("it runs", () -> number(books, runs) > 0);
                 stopReplication(primary, standby);
                 long replicated = number(books, runs);
-                Eventually.holds("more have run", () -> number(books, runs) >= replicated + 5);
+                Await.eventually("more have run", () -> number(books, runs) >= replicated + 5);
 
                 primary.stop();
                 var promoted = Databases.jdbc(standby.url());
                 promoted.execute("select pg_promote()");
 
-                Eventually.holds("it goes on", () -> number(promoted, runs) >= replicated + 10);
-                Eventually.holds("none is missing", () -> Depot.hasNoGap(promoted, "fenced"));
+                Await.eventually("it goes on", () -> number(promoted, runs) >= replicated + 10);
+                Await.eventually("none is missing", () -> Depot.hasNoGap(promoted, "fenced"));
                 assertThat(Depot.firings(promoted, "fenced")).doesNotHaveDuplicates();
             }
         }
@@ -96,10 +97,10 @@ class DatabaseFailoverTest {
         var rows = "select max(n) from synod_log";
         long written = number(Databases.jdbc(primary.url()), rows);
         var behind = Databases.jdbc(standby.url());
-        Eventually.holds("the standby has the sessions", () -> number(behind, rows) >= written);
+        Await.eventually("the standby has the sessions", () -> number(behind, rows) >= written);
         behind.execute("alter system set primary_conninfo = ''");
         behind.execute("select pg_reload_conf()");
-        Eventually.holds("it gets no more", () -> number(behind, "select count(*) from pg_stat_wal_receiver") == 0);
+        Await.eventually("it gets no more", () -> number(behind, "select count(*) from pg_stat_wal_receiver") == 0);
     }
 
     @Test
@@ -108,7 +109,7 @@ class DatabaseFailoverTest {
                 var early = Branch.start(database.url(), List.of(), "synod.client.start=lazy")) {
             database.start();
 
-            Eventually.holds("it locks", () -> early.locks().tryAcquire("door", Duration.ZERO).isPresent());
+            Await.eventually("it locks", () -> early.locks().tryAcquire("door", Duration.ZERO).isPresent());
             assertThat(Databases.jdbc(database.url()).queryForList("select * from synod_fence")).isEmpty();
         }
     }
@@ -122,19 +123,19 @@ class DatabaseFailoverTest {
             var sessions = List.of(one.bean(SynodSession.class), other.bean(SynodSession.class));
             Runnable oneHasBegun = () -> assertThat(jobs.getFirst().begun() + jobs.getLast().begun()).isOne();
             try {
-                Eventually.holds("it runs", () -> jobs.stream().anyMatch(job -> job.begun() > 0));
+                Await.eventually("it runs", () -> jobs.stream().anyMatch(job -> job.begun() > 0));
 
                 database.stop();
                 holdsFor(OUTAGE, oneHasBegun);
                 assertThat(sessions).allMatch(session -> session.session().isEmpty());
                 database.start();
 
-                Eventually.holds("both are back", () -> sessions.stream().allMatch(it -> it.session().isPresent()));
+                Await.eventually("both are back", () -> sessions.stream().allMatch(it -> it.session().isPresent()));
                 holdsFor(Duration.ofSeconds(15), oneHasBegun); // longer than a TTL
             } finally {
                 jobs.forEach(LongJob::finish);
             }
-            Eventually.holds("the job goes on", () -> jobs.getFirst().begun() + jobs.getLast().begun() > 2);
+            Await.eventually("the job goes on", () -> jobs.getFirst().begun() + jobs.getLast().begun() > 2);
         }
     }
 

@@ -11,6 +11,7 @@ import dev.synod.client.Events.Publication;
 import dev.synod.client.SynodClient;
 import dev.synod.client.SynodException;
 import dev.synod.sharedlog.ReplicaSettings;
+import dev.synod.testreport.Await;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +39,7 @@ class DatabaseLimitsTest {
             only.setAutoCommit(false);
             long before = number(Databases.jdbc(url), rows);
 
-            Eventually.holds("more than a TTL of renewals", () -> number(Databases.jdbc(url), rows) >= before + 4);
+            Await.eventually("more than a TTL of renewals", () -> number(Databases.jdbc(url), rows) >= before + 4);
 
             assertThat(lock.isValid()).isTrue();
             assertThat(branch.bean(HikariDataSource.class).getHikariPoolMXBean().getIdleConnections()).isZero();
@@ -50,7 +51,7 @@ class DatabaseLimitsTest {
         var jdbc = Databases.jdbc(url);
         try (var branch = Branch.start(url, List.of(OftenTruncated.class));
                 var old = branch.locks().acquire("door", Duration.ofSeconds(30))) {
-            Eventually.holds("ten snapshots' worth of rows, and those of three are left", () -> {
+            Await.eventually("ten snapshots' worth of rows, and those of three are left", () -> {
                 for (int i = 0; i < ROWS / 2; i++) {
                     branch.locks().acquire("busy-" + i, Duration.ofSeconds(30)).close();
                 }

@@ -11,6 +11,7 @@ import dev.synod.spring.Jobs;
 import dev.synod.spring.database.Branch.Audit;
 import dev.synod.spring.database.Branch.Reports;
 import dev.synod.spring.database.Branch.Teller;
+import dev.synod.testreport.Await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -83,7 +84,7 @@ abstract class DatabaseModeContract extends SynodClientContract {
         assertThat(bank.books().queryForList("select token from credit order by balance", Long.class))
                 .isSorted()
                 .doesNotHaveDuplicates();
-        Eventually.holds("all are heard", () -> number(bank.books(), "select count(*) from heard") >= 40);
+        Await.eventually("all are heard", () -> number(bank.books(), "select count(*) from heard") >= 40);
         assertThat(bank.books().queryForList("select balance from heard order by balance", Long.class))
                 .isEqualTo(LongStream.rangeClosed(1, 40).boxed().toList());
     }
@@ -93,7 +94,7 @@ abstract class DatabaseModeContract extends SynodClientContract {
         var books = bank().books();
         long before = number(books, "select count(*) from report");
 
-        Eventually.holds("firings run", () -> number(books, "select count(*) from report") > before + 3);
+        Await.eventually("firings run", () -> number(books, "select count(*) from report") > before + 3);
 
         assertThat(books.queryForList("select firing from report", Long.class)).doesNotHaveDuplicates();
     }
@@ -102,7 +103,7 @@ abstract class DatabaseModeContract extends SynodClientContract {
     void oneInstanceLeads() {
         var tellers = Stream.of(bank().one(), bank().other()).map(branch -> branch.bean(Teller.class)).toList();
 
-        Eventually.holds("one leads", () -> tellers.stream().anyMatch(teller -> teller.term() != null));
+        Await.eventually("one leads", () -> tellers.stream().anyMatch(teller -> teller.term() != null));
 
         assertThat(tellers).filteredOn(teller -> teller.term() != null).hasSize(1);
     }

@@ -13,6 +13,7 @@ import dev.synod.client.SynodSession;
 import dev.synod.client.rest.RestSynodClient;
 import dev.synod.spring.database.Branch.Teller;
 import dev.synod.spring.fence.Postgres;
+import dev.synod.testreport.Await;
 import dev.synod.testreport.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -196,7 +197,7 @@ class DatabaseStartTest {
         var away = "jdbc:postgresql://127.0.0.1:" + Ports.free() + "/shop";
 
         try (var branch = Branch.start(away, List.of(), "synod.client.start=lazy")) {
-            Eventually.holds("it knows why", () -> branch.bean(SynodSession.class).lastFailure().contains("refused"));
+            Await.eventually("it knows why", () -> branch.bean(SynodSession.class).lastFailure().contains("refused"));
             assertThat(branch.context().getBean("synodHealthIndicator", HealthIndicator.class).health())
                     .asString()
                     .contains("OUT_OF_SERVICE", "the database fails");
@@ -214,6 +215,6 @@ class DatabaseStartTest {
         locks(url, "spring.datasource.hikari.data-source-properties.ApplicationName=" + name);
 
         var open = "select count(*) from pg_stat_activity where application_name = '" + name + "'";
-        Eventually.holds("all are closed", () -> number(Databases.jdbc(url), open) == 0);
+        Await.eventually("all are closed", () -> number(Databases.jdbc(url), open) == 0);
     }
 }

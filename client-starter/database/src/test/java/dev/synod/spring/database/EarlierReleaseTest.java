@@ -4,6 +4,7 @@ import static dev.synod.spring.database.Databases.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.spring.database.Branch.Audit;
+import dev.synod.testreport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,8 +53,8 @@ class EarlierReleaseTest {
                 "depot.catch-up=3s");
         try (branch) {
             var jobs = "select distinct job from done where instance = 'next'";
-            Eventually.holds("each job and the retry have run", () -> books.queryForList(jobs).size() == 7);
-            Eventually.holds("all are heard", () -> number(books, "select count(*) from heard") >= 6);
+            Await.eventually("each job and the retry have run", () -> books.queryForList(jobs).size() == 7);
+            Await.eventually("all are heard", () -> number(books, "select count(*) from heard") >= 6);
         }
 
         assertThat(books.queryForList("select balance from heard order by balance", Long.class))
@@ -73,7 +74,7 @@ class EarlierReleaseTest {
                 url, List.of(Depot.class), "synod.client.process=copy", "synod.client.database.restored-at=" + now);
         try (branch) {
             var runs = "select count(*) from done where instance = 'copy' and job = 'fenced'";
-            Eventually.holds("it runs", () -> number(books, runs) >= 3);
+            Await.eventually("it runs", () -> number(books, runs) >= 3);
         }
 
         assertThat(books.queryForList("select firing from done where instance = 'copy'", Long.class))

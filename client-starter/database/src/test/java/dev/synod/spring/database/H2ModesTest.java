@@ -6,6 +6,7 @@ import dev.synod.sharedlog.ReplicaSettings;
 import dev.synod.spring.database.Branch.Audit;
 import dev.synod.spring.database.Branch.Reports;
 import dev.synod.spring.database.Branch.Teller;
+import dev.synod.testreport.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +39,7 @@ class H2ModesTest {
             assertThat(branch.bean(Teller.class).credit().balance()).isOne();
 
             for (var query : List.of("count(*) from heard", "count(*) from report", "min(n) from synod_log")) {
-                Eventually.holds(query, () -> Databases.number(books, "select " + query) > 0);
+                Await.eventually(query, () -> Databases.number(books, "select " + query) > 0);
             }
         }
         Starts.locks(url, Starts.ALONE);

@@ -9,6 +9,7 @@ import dev.synod.spring.database.Branch.Audit;
 import dev.synod.spring.database.Branch.Reports;
 import dev.synod.spring.database.Branch.Teller;
 import dev.synod.spring.fence.Postgres;
+import dev.synod.testreport.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -42,7 +43,7 @@ class LogLifecycleTest {
     }
 
     private void awaitConnections(long wanted) {
-        Eventually.holds(wanted + " connections", () -> connections(schemaOf(url)) == wanted);
+        Await.eventually(wanted + " connections", () -> connections(schemaOf(url)) == wanted);
     }
 
     /** Spring takes a checkpoint at this point, with {@code spring.context.checkpoint=onRefresh}. */
@@ -50,7 +51,7 @@ class LogLifecycleTest {
 
         @Bean
         SmartInitializingSingleton beforeLifecycles(Environment settings) {
-            return () -> Eventually.holds("none is open", () -> connections(settings.getRequiredProperty("name")) == 0);
+            return () -> Await.eventually("none is open", () -> connections(settings.getRequiredProperty("name")) == 0);
         }
     }
 
@@ -73,7 +74,7 @@ class LogLifecycleTest {
             branch.context().start();
 
             assertThat(branch.bean(Teller.class).credit().balance()).isEqualTo(2);
-            Eventually.holds("it hears", () -> number(books, "select max(balance) from heard") == 2);
+            Await.eventually("it hears", () -> number(books, "select max(balance) from heard") == 2);
         }
     }
 
@@ -97,7 +98,7 @@ class LogLifecycleTest {
 
             branch.context().stop();
             long rows = number(books, "select max(n) from synod_log");
-            Eventually.holds("its session is renewed", () -> number(books, "select max(n) from synod_log") > rows);
+            Await.eventually("its session is renewed", () -> number(books, "select max(n) from synod_log") > rows);
             over.complete(true);
 
             awaitConnections(0);

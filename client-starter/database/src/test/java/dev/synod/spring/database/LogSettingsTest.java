@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.sharedlog.ReplicaSettings;
 import dev.synod.spring.boot.InvalidSettingException;
+import dev.synod.testreport.Await;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,7 @@ class LogSettingsTest {
         assertThat(Databases.level(url)).isEqualTo(12);
 
         try (var raising = Branch.start(url, List.of(), "synod.client.database.level=13")) {
-            Eventually.holds("the log is raised", () -> raising.context().isActive() && Databases.level(url) == 13);
+            Await.eventually("the log is raised", () -> raising.context().isActive() && Databases.level(url) == 13);
         }
     }
 

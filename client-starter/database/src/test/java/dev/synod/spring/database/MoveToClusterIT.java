@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.spring.database.Branch.Audit;
 import dev.synod.spring.database.Branch.Reports;
 import dev.synod.spring.database.Branch.Teller;
+import dev.synod.testreport.Await;
+import dev.synod.testreport.Packaged;
 import dev.synod.testreport.Ports;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -70,7 +72,7 @@ class MoveToClusterIT {
 
             assertThat(other.bean(Teller.class).credit().balance()).isGreaterThan(40);
             long all = one.bean(Teller.class).credit().balance();
-            Eventually.holds("all are heard", () -> number(books, "select count(*) from heard") >= all);
+            Await.eventually("all are heard", () -> number(books, "select count(*) from heard") >= all);
             var each = LongStream.rangeClosed(1, all).boxed().toList();
             assertThat(column("select balance from credit order by balance")).isEqualTo(each);
             assertThat(column("select token from credit order by balance")).isSorted().doesNotHaveDuplicates();
@@ -105,7 +107,7 @@ class MoveToClusterIT {
     private void awaitWork() {
         long credits = number(books, "select cents from account");
         long reports = number(books, "select count(*) from report");
-        Eventually.holds("work goes on", () -> number(books, "select cents from account") > credits + 20
+        Await.eventually("work goes on", () -> number(books, "select cents from account") > credits + 20
                 && number(books, "select count(*) from report") > reports + 2);
     }
 
@@ -135,7 +137,7 @@ class MoveToClusterIT {
     }
 
     private ProcessBuilder command(String... arguments) {
-        var line = Stream.concat(Stream.of(ThreeNodes.LAUNCHER), Stream.of(arguments)).toList();
+        var line = Stream.concat(Stream.of(Packaged.LAUNCHER), Stream.of(arguments)).toList();
         return new ProcessBuilder(line).directory(directory.toFile()).redirectErrorStream(true);
     }
 }

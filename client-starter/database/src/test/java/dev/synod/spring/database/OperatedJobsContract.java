@@ -9,6 +9,7 @@ import dev.synod.client.SynodClient;
 import dev.synod.spring.Fenced;
 import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.aop.CurrentLease;
+import dev.synod.testreport.Await;
 import java.net.ConnectException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -46,22 +47,22 @@ abstract class OperatedJobsContract {
     void whileAllInstancesAreDownFiringsAreMissedUnlessTheyAreMadeUp() {
         try (var one = start(Exports.class);
                 var other = start(Exports.class)) {
-            Eventually.holds("both jobs run", () -> !done("all").isEmpty() && !done("none").isEmpty());
+            Await.eventually("both jobs run", () -> !done("all").isEmpty() && !done("none").isEmpty());
         }
         long down = Instant.now().getEpochSecond();
-        Eventually.holds("three firings pass", () -> Instant.now().getEpochSecond() > down + 3);
+        Await.eventually("three firings pass", () -> Instant.now().getEpochSecond() > down + 3);
 
         try (var one = start(Exports.class);
                 var other = start(Exports.class)) {
             long up = Instant.now().getEpochSecond();
-            Eventually.holds("all are made up", () -> done("all").contains(up + 1));
+            Await.eventually("all are made up", () -> done("all").contains(up + 1));
 
             var all = done("all");
             assertThat(all).isEqualTo(LongStream.rangeClosed(all.getFirst(), all.getLast()).boxed().toList());
             for (long second : List.of(down + 1, down + 2, down + 3)) {
                 assertThat(all).contains(second);
                 assertThat(done("none")).doesNotContain(second);
-                Eventually.holds("it is missed", () -> firing(one, "none", second).state() == Firing.State.missed);
+                Await.eventually("it is missed", () -> firing(one, "none", second).state() == Firing.State.missed);
                 assertThat(firing(one, "none", second).cause()).contains(Firing.Cause.no_instance);
             }
         }
@@ -71,10 +72,10 @@ abstract class OperatedJobsContract {
     void aJobFailsIsRetriedFailsForGoodAndIsRepeated() {
         try (var one = start(Settlements.class);
                 var other = start(Settlements.class)) {
-            Eventually.holds("it runs", () -> !done("settle").isEmpty());
+            Await.eventually("it runs", () -> !done("settle").isEmpty());
             long failing = Instant.now().getEpochSecond() + 2;
             jdbc().update("insert into outage values (?)", failing);
-            Eventually.holds("it has failed for good", () -> {
+            Await.eventually("it has failed for good", () -> {
                 var firing = firing(one, "settle", failing);
                 return firing.state() == Firing.State.failed && firing.waiting().isEmpty();
             });
@@ -84,7 +85,7 @@ abstract class OperatedJobsContract {
             jdbc().update("delete from outage");
             other.bean(SynodClient.class).requestRun("settle", StartRunRequest.of(Instant.ofEpochSecond(failing)));
 
-            Eventually.holds("it succeeds", () -> firing(one, "settle", failing).state() == Firing.State.succeeded);
+            Await.eventually("it succeeds", () -> firing(one, "settle", failing).state() == Firing.State.succeeded);
             assertThat(done("settle")).containsOnlyOnce(failing);
             var earlier = firing(one, "settle", failing).earlier();
             assertThat(earlier).extracting(Run::attempt).containsExactly(1, 2, 3);

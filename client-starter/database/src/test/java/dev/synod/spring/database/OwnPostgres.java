@@ -1,11 +1,11 @@
 package dev.synod.spring.database;
 
 import dev.synod.testreport.Ports;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.synod.testreport.PostgresServer;
+import dev.synod.testreport.PostgresServer.Commits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
 
@@ -14,7 +14,7 @@ final class OwnPostgres implements AutoCloseable {
 
     private final Path directory;
     private final int port = Ports.free();
-    private @Nullable EmbeddedPostgres server;
+    private @Nullable PostgresServer server;
 
     OwnPostgres(Path directory) {
         this.directory = directory;
@@ -22,15 +22,7 @@ final class OwnPostgres implements AutoCloseable {
 
     /** Commits wait for the disk, as they do by default. */
     OwnPostgres start() throws IOException {
-        server = EmbeddedPostgres.builder()
-                .setDataDirectory(directory)
-                .setCleanDataDirectory(false)
-                .setPort(port)
-                .setPGStartupWait(Duration.ofMinutes(1))
-                .setServerConfig("synchronous_commit", "on")
-                .setServerConfig("fsync", "on")
-                .setServerConfig("unix_socket_directories", directory.toString())
-                .start();
+        server = PostgresServer.startIn(directory, port, Commits.DURABLE);
         return this;
     }
 

@@ -3,6 +3,7 @@ package dev.synod.spring.database;
 import static dev.synod.spring.database.Databases.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testreport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,7 +134,7 @@ class PartitionsIT {
     }
 
     private void awaitEven() {
-        Eventually.holds("the keys are spread evenly", () -> {
+        Await.eventually("the keys are spread evenly", () -> {
             var shares = running.stream().map(TenantInstance::owned).toList();
             var sizes = shares.stream().mapToInt(Set::size).summaryStatistics();
             return sizes.getSum() == keys
@@ -172,9 +173,9 @@ class PartitionsIT {
         var halted = paused.haltInACall();
         var ofNextOwner = "select count(*) from step where tenant = '%s' and token > %d"
                 .formatted(halted.tenant(), halted.number());
-        Eventually.holds("the next owner writes", () -> number(books, ofNextOwner) > 0);
+        Await.eventually("the next owner writes", () -> number(books, ofNextOwner) > 0);
         paused.signal("CONT");
-        Eventually.holds("its commit is refused", () -> paused.log().contains("StaleFencingTokenException"));
+        Await.eventually("its commit is refused", () -> paused.log().contains("StaleFencingTokenException"));
         awaitEven();
         for (var length : List.of(ttl.dividedBy(2), ttl.multipliedBy(3).dividedBy(2))) {
             paused.signal("STOP");
@@ -219,7 +220,7 @@ class PartitionsIT {
     }
 
     private void judge() {
-        Eventually.holds("all are worked on", () -> number(books, "select count(distinct tenant) from step") == keys);
+        Await.eventually("all are worked on", () -> number(books, "select count(distinct tenant) from step") == keys);
         assertThat(books.queryForList("select tenant, n from step group by 1, 2 having count(*) > 1"))
                 .as("two owners have written the same step")
                 .isEmpty();

@@ -4,6 +4,7 @@ import static dev.synod.spring.database.Databases.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.spring.database.DatabaseLimitsTest.OftenTruncated;
+import dev.synod.testreport.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,12 +23,12 @@ class PausedBranchIT {
         var jdbc = Databases.jdbc(url);
         try (var paused = new BranchProcess(url, "idle", directory.resolve("log"));
                 var awake = Branch.start(url, List.of(OftenTruncated.class))) {
-            Eventually.holds("it has a lock", () -> paused.ask("lock door").startsWith("token"));
+            Await.eventually("it has a lock", () -> paused.ask("lock door").startsWith("token"));
             paused.signal("STOP");
             var door = awake.locks().acquire("door", WAIT);
             long unseen = number(jdbc, "select max(n) from synod_log");
             var free = awake.locks().acquire("free-when-it-stopped", WAIT);
-            Eventually.holds("the rows that it has not read are deleted", () -> {
+            Await.eventually("the rows that it has not read are deleted", () -> {
                 for (int i = 0; i < OftenTruncated.ROWS; i++) {
                     awake.locks().acquire("busy", WAIT).close();
                 }
@@ -41,10 +42,10 @@ class PausedBranchIT {
             assertThat(paused.answers().reversed().subList(0, 2))
                     .contains("false")
                     .noneMatch(said -> said.startsWith("token"));
-            Eventually.holds("it knows the holder", () -> paused.ask("lock door").equals("taken"));
+            Await.eventually("it knows the holder", () -> paused.ask("lock door").equals("taken"));
             free.close();
             door.close();
-            Eventually.holds("it has the lock again", () -> paused.ask("lock door").startsWith("token"));
+            Await.eventually("it has the lock again", () -> paused.ask("lock door").startsWith("token"));
             assertThat(Long.parseLong(paused.answers().getLast().substring("token ".length())))
                     .isGreaterThan(free.fencingToken());
         }

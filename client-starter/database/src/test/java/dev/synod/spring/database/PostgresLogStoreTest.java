@@ -8,6 +8,7 @@ import dev.synod.sharedlog.LogStoreException;
 import dev.synod.sharedlog.jdbc.JdbcLogStore;
 import dev.synod.sharedlog.jdbc.LogDatabase;
 import dev.synod.spring.fence.Postgres;
+import dev.synod.testreport.Await;
 import dev.synod.testreport.PgBouncer;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -59,13 +60,13 @@ class PostgresLogStoreTest extends LogStoreContract {
         try (var hasty = impatient(url);
                 var other = DriverManager.getConnection(url);
                 var statement = other.createStatement()) {
-            Eventually.holds("it has connected", () -> !hasty.read(0, 1).isEmpty());
+            Await.eventually("it has connected", () -> !hasty.read(0, 1).isEmpty());
             other.setAutoCommit(false);
             statement.execute("lock table synod_head");
 
             assertThatThrownBy(() -> append(hasty, RowId.ORIGIN)).isInstanceOfSatisfying(
                     LogStoreException.class, failed -> assertThat(failed.mayHaveAppended()).isTrue());
-            Eventually.holds("it reads again", () -> !hasty.read(0, 1).isEmpty());
+            Await.eventually("it reads again", () -> !hasty.read(0, 1).isEmpty());
         }
     }
 

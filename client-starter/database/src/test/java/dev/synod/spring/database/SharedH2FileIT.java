@@ -2,6 +2,7 @@ package dev.synod.spring.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testreport.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -24,7 +25,7 @@ class SharedH2FileIT {
     }
 
     private static long lock(BranchProcess branch, String name) throws IOException {
-        Eventually.holds("it has " + name, () -> branch.ask("lock " + name).startsWith("token"));
+        Await.eventually("it has " + name, () -> branch.ask("lock " + name).startsWith("token"));
         return token(branch.answers().getLast());
     }
 

@@ -1,6 +1,7 @@
 package dev.synod.spring.database;
 
 import dev.synod.spring.fence.MariaDb;
+import dev.synod.testreport.Await;
 import dev.synod.testreport.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ class StatementLogTest {
         command.command().addAll(List.of("--server-id=1", "--log-bin=binary", "--binlog-format=STATEMENT"));
         var server = command.start();
         try {
-            Eventually.holds("it runs", () -> Files.readString(log).contains("ready for connections"));
+            Await.eventually("it runs", () -> Files.readString(log).contains("ready for connections"));
             var url = "jdbc:mariadb://127.0.0.1:" + port + "/shop?createDatabaseIfNotExist=true";
 
             Starts.refusal(url).contains("binlog_format=STATEMENT", "MIXED or ROW");

@@ -1,5 +1,6 @@
 package dev.synod.spring.database;
 
+import dev.synod.testreport.Await;
 import dev.synod.testreport.Jvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -79,7 +80,7 @@ final class TenantInstance {
     Note haltInACall() throws IOException {
         int before = notes("halted").size();
         Files.createFile(TenantWorker.halt(notes));
-        Eventually.holds("it halts", () -> notes("halted").size() > before);
+        Await.eventually("it halts", () -> notes("halted").size() > before);
         return notes("halted").getLast();
     }
 

@@ -1,8 +1,8 @@
 package dev.synod.spring.database;
 
+import dev.synod.testreport.ChildProcess;
+import dev.synod.testreport.Packaged;
 import dev.synod.testreport.Ports;
-import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,36 +13,28 @@ import java.util.stream.IntStream;
 /** A cluster of three processes. */
 final class ThreeNodes implements AutoCloseable {
 
-    static final String LAUNCHER = Path.of("..", "..", "synod").toAbsolutePath().normalize().toString();
-
     private final List<String> endpoints = new ArrayList<>();
-    private final List<Process> nodes = new ArrayList<>();
+    private final List<ChildProcess> nodes = new ArrayList<>();
 
     /** Returns when all are ready. Their logs are in {@code target}, and begin with {@code name}. */
-    void start(String name, Path directory) throws IOException {
+    void start(String name, Path directory) {
         var members = IntStream.rangeClosed(1, 3)
                 .mapToObj(node -> node + "=127.0.0.1:" + Ports.free())
                 .collect(Collectors.joining(","));
         for (int node = 1; node <= 3; node++) {
             int port = Ports.free();
-            endpoints.add("http://127.0.0.1:" + port);
-            nodes.add(new ProcessBuilder(
-                            LAUNCHER,
-                            "server",
-                            "--synod.cluster.id=shop",
-                            "--synod.node.id=" + node,
-                            "--synod.node.data-dir=" + directory.resolve("node" + node),
-                            "--synod.cluster.members=" + members,
-                            "--server.port=" + port)
-                    .redirectErrorStream(true)
-                    .redirectOutput(Path.of("target", name + "-node" + node + ".log").toFile())
-                    .start());
+            var address = "http://127.0.0.1:" + port;
+            endpoints.add(address);
+            var process = new ChildProcess(Path.of("target", name + "-node" + node + ".log"), URI.create(address));
+            nodes.add(process);
+            process.start(Packaged.node(List.of(
+                    "--synod.cluster.id=shop",
+                    "--synod.node.id=" + node,
+                    "--synod.node.data-dir=" + directory.resolve("node" + node),
+                    "--synod.cluster.members=" + members,
+                    "--server.port=" + port)));
         }
-        for (var endpoint : endpoints) {
-            var readiness = URI.create(endpoint + "/actuator/health/readiness").toURL();
-            Eventually.holds(
-                    "it is ready", () -> ((HttpURLConnection) readiness.openConnection()).getResponseCode() == 200);
-        }
+        nodes.forEach(ChildProcess::awaitReady);
     }
 
     /** The setting that names all nodes. */
@@ -52,6 +44,6 @@ final class ThreeNodes implements AutoCloseable {
 
     @Override
     public void close() {
-        nodes.forEach(node -> node.destroyForcibly().onExit().join());
+        nodes.forEach(ChildProcess::kill);
     }
 }

@@ -5,6 +5,7 @@ import static dev.synod.spring.database.Databases.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.paxos.FeatureLevel;
+import dev.synod.testreport.Await;
 import dev.synod.testreport.Jvm;
 import java.io.File;
 import java.io.IOException;
@@ -53,7 +54,7 @@ class TwoReleasesEndurance {
         String ask(String command) throws IOException {
             int before = answers().size();
             process.outputWriter().append(command).append('\n').flush();
-            Eventually.holds("an answer in " + log, () -> answers().size() > before);
+            Await.eventually("an answer in " + log, () -> answers().size() > before);
             return answers().getLast();
         }
 
@@ -89,10 +90,10 @@ class TwoReleasesEndurance {
 
         var raising = join(Release.NEW, RAISE);
         var last = running.getFirst().name();
-        Eventually.holds("it names the old one", () -> raising.said().contains("still serves " + last + "."));
+        Await.eventually("it names the old one", () -> raising.said().contains("still serves " + last + "."));
         assertThat(level(url)).isEqualTo(FeatureLevel.NEWEST - 1);
         running.removeFirst().stop();
-        Eventually.holds("the level is raised", () -> level(url) == FeatureLevel.NEWEST);
+        Await.eventually("the level is raised", () -> level(url) == FeatureLevel.NEWEST);
 
         var late = start(Release.OLD);
         assertThat(late.ask("health")).contains("OUT_OF_SERVICE", "has feature level " + FeatureLevel.NEWEST);
@@ -148,7 +149,7 @@ class TwoReleasesEndurance {
                                 .map(job -> "select count(*) from done where job = '" + job + "'"),
                         Stream.of("select count(*) from heard"))
                 .collect(Collectors.toMap(query -> query, query -> number(books, query)));
-        counts.forEach((query, before) -> Eventually.holds(query, () -> number(books, query) >= before + 4));
+        counts.forEach((query, before) -> Await.eventually(query, () -> number(books, query) >= before + 4));
     }
 
     private List<Long> firings(String job) {
@@ -158,13 +159,13 @@ class TwoReleasesEndurance {
     private void judge() throws IOException {
         long now = System.currentTimeMillis() / 1_000;
         for (var job : List.of("plain", "fenced")) {
-            Eventually.holds(job + " has caught up", () -> firings(job).getLast() >= now);
+            Await.eventually(job + " has caught up", () -> firings(job).getLast() >= now);
             var ran = firings(job);
             assertThat(ran).as(job).isEqualTo(LongStream.rangeClosed(ran.getFirst(), ran.getLast()).boxed().toList());
         }
         assertThat(firings("standard")).doesNotHaveDuplicates();
         long credits = number(books, "select cents from account");
-        Eventually.holds("all are heard", () -> number(books, "select max(balance) from heard") >= credits);
+        Await.eventually("all are heard", () -> number(books, "select max(balance) from heard") >= credits);
         for (var table : List.of("credit", "heard")) {
             assertThat(books.queryForList("select balance from " + table + " order by balance", Long.class))
                     .startsWith(LongStream.rangeClosed(1, credits).boxed().toArray(Long[]::new));

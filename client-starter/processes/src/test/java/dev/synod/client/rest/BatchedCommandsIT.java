@@ -222,6 +222,7 @@ class BatchedCommandsIT {
         work.patiently(lock, () -> {});
 
         until(() -> releases() == 2);
+        until(this::isFreeForOthers);
     }
 
     private long releases() {

@@ -9,6 +9,7 @@ import dev.synod.client.internal.SessionElections;
 import dev.synod.client.internal.SessionKeeper;
 import dev.synod.client.internal.SessionLocks;
 import dev.synod.client.internal.SessionRuns;
+import dev.synod.testreport.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -126,10 +127,6 @@ class ForeignAnswersIT {
     }
 
     private static void await(BooleanSupplier condition) {
-        long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime() - end).as("in time").isNegative();
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
-        }
+        Await.until("the condition", Duration.ofSeconds(30), condition::getAsBoolean);
     }
 }

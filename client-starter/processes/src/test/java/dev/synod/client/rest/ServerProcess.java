@@ -1,33 +1,17 @@
 package dev.synod.client.rest;
 
+import dev.synod.testreport.ChildProcess;
+import dev.synod.testreport.Packaged;
 import dev.synod.testreport.Ports;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /** A server of one node, as this checkout starts it, with a directory and a port of its own. */
-public final class ServerProcess implements AutoCloseable {
-
-    public static final String LAUNCHER = Path.of("..", "..", "synod").toAbsolutePath().normalize().toString();
-
-    private static final Duration START = Duration.ofSeconds(90);
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
+public final class ServerProcess extends ChildProcess {
 
     private final URI address;
-    private final URI health;
-    private final Process process;
-    private final Path log;
 
     public ServerProcess(Path directory) {
         this(directory, Ports.free());
@@ -63,104 +47,29 @@ public final class ServerProcess implements AutoCloseable {
     /** One with a heap of this size, such as {@code 384m}. */
     static ServerProcess withHeap(Path directory, String size) {
         var address = URI.create("http://127.0.0.1:" + Ports.free());
-        return new ServerProcess(directory, address, address, List.of(), Map.of("JAVA_OPTS", "-Xmx" + size));
+        return new ServerProcess(directory, address, address, List.of(), size);
     }
 
     private ServerProcess(Path directory, URI address, URI health, List<String> settings) {
-        this(directory, address, health, settings, Map.of());
+        this(directory, address, health, settings, "512m"); // as ./synod server
     }
 
-    private ServerProcess(
-            Path directory, URI address, URI health, List<String> settings, Map<String, String> environment) {
+    private ServerProcess(Path directory, URI address, URI health, List<String> settings, String heap) {
+        super(directory.resolve("server.log"), health);
         this.address = address;
-        this.health = health;
-        log = directory.resolve("server.log");
-        var line = new ArrayList<>(List.of(
-                LAUNCHER,
-                "server",
-                "--server.port=" + address.getPort(),
-                "--synod.node.data-dir=" + directory.resolve("data")));
+        var line = new ArrayList<>(
+                List.of("--server.port=" + address.getPort(), "--synod.node.data-dir=" + directory.resolve("data")));
         line.addAll(settings);
-        try {
-            var builder = new ProcessBuilder(line);
-            builder.environment().putAll(environment);
-            process = builder.redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                    .start();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        start(Packaged.command(Packaged.APPLICATION, List.of("-Xmx" + heap), line));
     }
 
     public URI address() {
         return address;
     }
 
-    public ServerProcess awaitReady() {
-        long end = System.nanoTime() + START.toNanos();
-        while (!isReady()) {
-            if (System.nanoTime() - end > 0 || !process.isAlive()) {
-                throw new AssertionError("the server is not ready: " + output());
-            }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
-        }
-        return this;
-    }
-
-    /** SIGSTOP: it is there, and says nothing. */
-    public void pause() {
-        signal("STOP");
-    }
-
-    /** SIGCONT. */
-    public void resume() {
-        signal("CONT");
-    }
-
-    /** SIGKILL. */
     @Override
-    public void close() {
-        process.destroyForcibly();
-        try {
-            process.waitFor(10, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private boolean isReady() {
-        try {
-            var request = HttpRequest.newBuilder(health.resolve("/actuator/health/readiness"))
-                    .timeout(Duration.ofSeconds(2))
-                    .build();
-            return HTTP.send(request, BodyHandlers.discarding()).statusCode() == 200;
-        } catch (IOException notYet) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private String output() {
-        try {
-            return Files.readString(log);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private void signal(String name) {
-        try {
-            int exit = new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start().waitFor();
-            if (exit != 0) {
-                throw new IllegalStateException("kill -" + name + " ended with " + exit);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
+    public ServerProcess awaitReady() {
+        super.awaitReady();
+        return this;
     }
 }

@@ -8,6 +8,7 @@ import dev.synod.client.SynodSession.State;
 import dev.synod.client.internal.MachineTimers;
 import dev.synod.client.internal.SessionKeeper;
 import dev.synod.client.internal.SessionLocks;
+import dev.synod.testreport.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +18,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,10 +72,6 @@ class SilentServerIT {
     }
 
     private static void await(BooleanSupplier condition) {
-        long end = System.nanoTime() + Duration.ofSeconds(40).toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime() - end).as("in time").isNegative();
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-        }
+        Await.until("the condition", Duration.ofSeconds(40), condition::getAsBoolean);
     }
 }

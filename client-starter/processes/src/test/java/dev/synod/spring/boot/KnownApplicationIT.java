@@ -13,6 +13,7 @@ import dev.synod.client.rest.ClientCredentials;
 import dev.synod.client.rest.RestSettings;
 import dev.synod.client.rest.RestSynodClient;
 import dev.synod.client.rest.ServerProcess;
+import dev.synod.testreport.Packaged;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -101,7 +102,7 @@ class KnownApplicationIT {
     /** What the command line prints; it does not trust the certificate. */
     private static String status(ServerProcess server, Path token) throws IOException, InterruptedException {
         var process = new ProcessBuilder(
-                        ServerProcess.LAUNCHER, "status", "--url=" + server.address(), "--token-file=" + token)
+                        Packaged.LAUNCHER, "status", "--url=" + server.address(), "--token-file=" + token)
                 .redirectErrorStream(true)
                 .start();
         var printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

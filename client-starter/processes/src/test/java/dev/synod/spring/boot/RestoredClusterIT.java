@@ -13,6 +13,7 @@ import dev.synod.client.rest.RestSynodClient;
 import dev.synod.client.rest.ServerProcess;
 import dev.synod.spring.CausalListener;
 import dev.synod.spring.listener.Listeners;
+import dev.synod.testreport.Packaged;
 import dev.synod.testreport.Ports;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -112,7 +113,7 @@ class RestoredClusterIT {
     }
 
     private void synod(String... arguments) throws IOException, InterruptedException {
-        var line = new ArrayList<>(List.of(ServerProcess.LAUNCHER));
+        var line = new ArrayList<>(List.of(Packaged.LAUNCHER));
         line.addAll(List.of(arguments));
         var process = new ProcessBuilder(line).directory(directory.toFile()).redirectErrorStream(true).start();
         var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

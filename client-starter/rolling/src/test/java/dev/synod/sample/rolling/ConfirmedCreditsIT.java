@@ -2,7 +2,8 @@ package dev.synod.sample.rolling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.sample.rolling.ChildProcess.Program;
+import dev.synod.sample.rolling.WebProcess.Program;
+import dev.synod.testreport.Await;
 import java.io.File;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -57,7 +58,7 @@ class ConfirmedCreditsIT {
 
             var stopped = instances.get(0);
             var late = CompletableFuture.supplyAsync(() -> stopUnderLock(stopped), threads);
-            ChildProcess.await("the instance is stopped", PATIENCE, stopped::isStopped);
+            Await.until("the instance is stopped", PATIENCE, stopped::isStopped);
             awaitCredits(); // only when its session has expired
             isResumed.set(true);
             stopped.resume();
@@ -89,17 +90,17 @@ class ConfirmedCreditsIT {
 
     private void awaitCredits() {
         long before = confirmed.get();
-        ChildProcess.await("100 more credits", PATIENCE, () -> confirmed.get() >= before + 100);
+        Await.until("100 more credits", PATIENCE, () -> confirmed.get() >= before + 100);
     }
 
-    private void creditUntilOver(ChildProcess instance) {
+    private void creditUntilOver(WebProcess instance) {
         for (int i = 0; i < MOST_REQUESTS && !isOver.get(); i++) {
             credit(instance, "");
         }
     }
 
     /** A request that does not get the lock in time is answered without a stop. */
-    private int stopUnderLock(ChildProcess instance) {
+    private int stopUnderLock(WebProcess instance) {
         int status = 0;
         for (int i = 0; i < CLIENTS && !isResumed.get(); i++) {
             status = credit(instance, "?stop=true");
@@ -108,7 +109,7 @@ class ConfirmedCreditsIT {
     }
 
     /** Waits for the answer however long it takes: without one, nobody knows whether the credit counts. */
-    private int credit(ChildProcess instance, String query) {
+    private int credit(WebProcess instance, String query) {
         var request = HttpRequest.newBuilder(instance.address().resolve("/accounts/1/credits" + query))
                 .POST(BodyPublishers.noBody());
         int status = http.sendAsync(request.build(), BodyHandlers.discarding()).join().statusCode();

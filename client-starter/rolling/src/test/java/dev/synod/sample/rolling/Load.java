@@ -12,12 +12,12 @@ final class Load implements AutoCloseable {
     private static final int ACCOUNTS = 5;
     private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(40);
 
-    private final List<ChildProcess> instances;
+    private final List<WebProcess> instances;
     private final AtomicInteger answered = new AtomicInteger();
     private final List<Thread> threads;
     private volatile boolean isOver;
 
-    Load(List<ChildProcess> instances) {
+    Load(List<WebProcess> instances) {
         this.instances = instances;
         threads = List.of(begun(1), begun(2));
     }

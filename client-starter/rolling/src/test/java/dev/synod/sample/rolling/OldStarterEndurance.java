@@ -2,7 +2,8 @@ package dev.synod.sample.rolling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.sample.rolling.ChildProcess.Program;
+import dev.synod.sample.rolling.WebProcess.Program;
+import dev.synod.testreport.Await;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,12 +51,12 @@ class OldStarterEndurance {
                 node.startAgain(Shops.SERVER);
                 node.awaitReady();
                 assertThat(node.post("/v1/cluster/upgrade", "{}")).isBetween(200, 202);
-                ChildProcess.await("the newest level", PATIENCE, () -> hasNewestLevel(node));
+                Await.until("the newest level", PATIENCE, () -> hasNewestLevel(node));
             });
         }
     }
 
-    private static boolean hasNewestLevel(ChildProcess node) {
+    private static boolean hasNewestLevel(WebProcess node) {
         var cluster = node.read("/v1/cluster");
         return cluster.read("$.level", Integer.class).equals(cluster.read("$.members[0].level", Integer.class));
     }
@@ -77,7 +78,7 @@ class OldStarterEndurance {
             awaitMoreOfEverything(books, load);
         }
         long published = node.read("/v1/topics?prefix=orders").read("$.topics[0].lastSequence", Long.class);
-        ChildProcess.await("the listener has caught up", PATIENCE, () -> books.heard().size() >= published);
+        Await.until("the listener has caught up", PATIENCE, () -> books.heard().size() >= published);
 
         assertThat(books.heard()).isEqualTo(LongStream.rangeClosed(1, published).boxed().toList());
         assertThat(books.reminders().values()).as("times that a firing was done").containsOnly(1);
@@ -95,7 +96,7 @@ class OldStarterEndurance {
         int events = books.heard().size();
         int payouts = books.payouts();
         int answers = load.answered();
-        ChildProcess.await("more of everything", PATIENCE, () -> books.reminders().size() > firings
+        Await.until("more of everything", PATIENCE, () -> books.reminders().size() > firings
                 && books.reports().size() > reports
                 && books.heard().size() > events
                 && books.payouts() > payouts

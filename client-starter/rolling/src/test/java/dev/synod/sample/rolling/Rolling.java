@@ -2,6 +2,7 @@ package dev.synod.sample.rolling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testreport.Await;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,12 +38,12 @@ final class Rolling {
             Instant between;
             try (var load = new Load(shops.instances())) {
                 awaitJobs(books);
-                restart(shops, restarts.orderly(), "SIGTERM", ChildProcess::leave);
+                restart(shops, restarts.orderly(), "SIGTERM", WebProcess::leave);
                 between = Instant.now();
-                restart(shops, restarts.killed(), "SIGKILL", ChildProcess::kill);
+                restart(shops, restarts.killed(), "SIGKILL", WebProcess::kill);
                 answered = load.answered();
             }
-            if (!ChildProcess.within(TO_TAKE_OVER, () -> Books.missed(books.reminders(), RATE).isEmpty())) {
+            if (!WebProcess.within(TO_TAKE_OVER, () -> Books.missed(books.reminders(), RATE).isEmpty())) {
                 System.out.println("missed, the orderly rounds ended at " + between + ": "
                         + Books.missed(books.reminders(), RATE));
             }
@@ -55,32 +56,32 @@ final class Rolling {
         try (var shops = new Shops(name, Duration.ofSeconds(3), 3)) {
             var books = new Books(shops.url());
             awaitJobs(books);
-            assertThat(shops.instances().get(0).said()).contains("Starting AOT-processed SampleApplication");
+            assertThat(shops.instances().get(0).output()).contains("Starting AOT-processed SampleApplication");
             try (var connection = books.connect()) {
                 connection.setAutoCommit(false);
                 try (var statement = connection.createStatement()) {
                     statement.execute("lock table job_record in exclusive mode");
                 }
-                ChildProcess.await("three runs and a report wait", TO_TAKE_OVER, () -> books.waiting() >= 4);
+                Await.until("three runs and a report wait", TO_TAKE_OVER, () -> books.waiting() >= 4);
                 shops.instances().get(0).kill();
                 shops.instances().get(1).kill();
                 connection.rollback();
             }
             int before = books.reminders().size();
-            ChildProcess.await("the third goes on", TO_TAKE_OVER, () -> books.reminders().size() > before + 20);
-            ChildProcess.within(TO_TAKE_OVER, () -> Books.missed(books.reminders(), RATE).isEmpty());
+            Await.until("the third goes on", TO_TAKE_OVER, () -> books.reminders().size() > before + 20);
+            WebProcess.within(TO_TAKE_OVER, () -> Books.missed(books.reminders(), RATE).isEmpty());
             assertThat(Books.missed(books.reminders(), RATE)).isEmpty();
             assertThat(books.reminders().values()).as("times that a firing was done").containsOnly(1);
         }
     }
 
     private static void awaitJobs(Books books) {
-        ChildProcess.await("jobs are done", Duration.ofSeconds(30), () -> books.reminders().size() > 5
+        Await.until("jobs are done", Duration.ofSeconds(30), () -> books.reminders().size() > 5
                 && books.reports().size() > 5);
     }
 
     /** The next one only when somebody leads again: else who is next in line may be the one that was killed before. */
-    private static void restart(Shops shops, int rounds, String how, Consumer<ChildProcess> end) {
+    private static void restart(Shops shops, int rounds, String how, Consumer<WebProcess> end) {
         var books = new Books(shops.url());
         for (int round = 1; round <= rounds; round++) {
             for (var instance : shops.instances()) {
@@ -88,7 +89,7 @@ final class Rolling {
                 int before = books.reports().size();
                 instance.startAgain();
                 instance.awaitReady();
-                ChildProcess.await("somebody leads", TO_TAKE_OVER, () -> books.reports().size() > before);
+                Await.until("somebody leads", TO_TAKE_OVER, () -> books.reports().size() > before);
             }
             System.out.println(how + ": round " + round + " of " + rounds);
         }

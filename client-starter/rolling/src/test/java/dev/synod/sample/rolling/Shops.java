@@ -1,8 +1,10 @@
 package dev.synod.sample.rolling;
 
-import dev.synod.sample.rolling.ChildProcess.Program;
+import dev.synod.sample.rolling.WebProcess.Program;
+import dev.synod.testreport.Packaged;
 import dev.synod.testreport.Ports;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.synod.testreport.PostgresServer;
+import dev.synod.testreport.PostgresServer.Commits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,17 +19,16 @@ import java.util.stream.IntStream;
 /** Coordinators, and beside each an instance of the sample, AOT-processed, but at least two; on one PostgreSQL. */
 final class Shops implements AutoCloseable {
 
-    static final Program SERVER = new Program(
-            List.of("@" + Path.of("../../coordinator-service/server/target/application/options").toAbsolutePath()));
+    static final Program SERVER = new Program(List.of(Packaged.APPLICATION));
 
     private static final Program SAMPLE =
             new Program(List.of("-Dspring.aot.enabled=true", "-jar", System.getProperty("synod.sample.jar")));
     private static final Path HERE = Path.of("target").toAbsolutePath();
 
     private final Path directory;
-    private final EmbeddedPostgres postgres;
-    private final List<ChildProcess> coordinators = new ArrayList<>();
-    private final List<ChildProcess> instances = new ArrayList<>();
+    private final PostgresServer postgres;
+    private final List<WebProcess> coordinators = new ArrayList<>();
+    private final List<WebProcess> instances = new ArrayList<>();
 
     /** All ready, in a directory of that name, with sessions of that TTL. */
     Shops(String name, Duration ttl, int nodes) {
@@ -37,11 +38,7 @@ final class Shops implements AutoCloseable {
     /** As above, with other programs than those of this build. */
     Shops(String name, Duration ttl, int nodes, Program server, Program sample) {
         directory = emptied(HERE.resolve("rolling").resolve(name));
-        try {
-            postgres = EmbeddedPostgres.builder().start();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        postgres = PostgresServer.startIn(directory.resolve("postgres"), Ports.free(), Commits.QUICK);
         try {
             startCoordinators(server, nodes);
             startInstances(sample, ttl);
@@ -69,14 +66,14 @@ final class Shops implements AutoCloseable {
                 words.add("--synod.cluster.alone=true");
             }
             coordinators.add(
-                    new ChildProcess(program, Ports.free(), directory.resolve("coordinator-" + id + ".log"), words));
+                    new WebProcess(program, Ports.free(), directory.resolve("coordinator-" + id + ".log"), words));
         }
-        coordinators.forEach(ChildProcess::awaitReady);
+        coordinators.forEach(WebProcess::awaitReady);
     }
 
     private void startInstances(Program program, Duration ttl) {
         for (int i = 0; i < Math.max(2, coordinators.size()); i++) {
-            var instance = new ChildProcess(
+            var instance = new WebProcess(
                     program,
                     Ports.free(),
                     directory.resolve("shop-" + (i + 1) + ".log"),
@@ -108,25 +105,21 @@ final class Shops implements AutoCloseable {
     }
 
     String url() {
-        return "jdbc:postgresql://127.0.0.1:" + postgres.getPort() + "/postgres";
+        return postgres.url();
     }
 
-    List<ChildProcess> coordinators() {
+    List<WebProcess> coordinators() {
         return List.copyOf(coordinators);
     }
 
-    List<ChildProcess> instances() {
+    List<WebProcess> instances() {
         return List.copyOf(instances);
     }
 
     @Override
     public void close() {
-        instances.forEach(ChildProcess::close);
-        coordinators.forEach(ChildProcess::close);
-        try {
-            postgres.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        instances.forEach(WebProcess::close);
+        coordinators.forEach(WebProcess::close);
+        postgres.close();
     }
 }

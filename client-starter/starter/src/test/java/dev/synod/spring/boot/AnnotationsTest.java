@@ -17,6 +17,7 @@ import dev.synod.spring.Otherwise;
 import dev.synod.spring.WhenLost;
 import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.aop.CurrentLease;
+import dev.synod.testreport.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -27,7 +28,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -346,11 +346,7 @@ class AnnotationsTest {
     }
 
     static void await(BooleanSupplier condition) {
-        var begin = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime() - begin).as("waited too long").isLessThan(20_000_000_000L);
-            LockSupport.parkNanos(1_000_000);
-        }
+        Await.until("the condition", condition::getAsBoolean);
     }
 
     /** What the methods do, out of the way of proxies, whose own fields are empty. */

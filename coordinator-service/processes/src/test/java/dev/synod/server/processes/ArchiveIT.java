@@ -3,9 +3,11 @@ package dev.synod.server.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.server.journal.jpa.Postgres;
+import dev.synod.testreport.Await;
 import dev.synod.testreport.Ports;
+import dev.synod.testreport.PostgresServer;
+import dev.synod.testreport.PostgresServer.Commits;
 import dev.synod.testreport.Slow;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -208,12 +210,8 @@ class ArchiveIT {
         return IntStream.rangeClosed(1, 3).filter(id -> cluster.node(id) == node).findFirst().orElseThrow();
     }
 
-    private EmbeddedPostgres database(int port) throws IOException {
-        return EmbeddedPostgres.builder()
-                .setPort(port)
-                .setDataDirectory(directory.resolve("data"))
-                .setCleanDataDirectory(false)
-                .start();
+    private PostgresServer database(int port) {
+        return PostgresServer.startIn(directory.resolve("data"), port, Commits.QUICK);
     }
 
     private static long firstKept(InstanceProcess node) {

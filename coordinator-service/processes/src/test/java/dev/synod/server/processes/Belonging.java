@@ -1,7 +1,9 @@
 package dev.synod.server.processes;
 
+import dev.synod.testreport.Await;
 import java.time.Duration;
 import java.util.List;
+import org.awaitility.core.ConditionTimeoutException;
 
 /** The members of a cluster, as its instances show and change them. */
 final class Belonging {
@@ -47,7 +49,7 @@ final class Belonging {
                 last[0] = request.send();
                 return last[0].status() == status;
             });
-        } catch (AssertionError never) {
+        } catch (ConditionTimeoutException never) {
             throw new AssertionError(what + " is not accepted: " + last[0], never);
         }
     }

@@ -2,6 +2,7 @@ package dev.synod.server.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testreport.Packaged;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package dev.synod.server.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.server.transport.tls.Authority;
+import dev.synod.testreport.Await;
 import dev.synod.testreport.Ports;
 import dev.synod.testreport.Slow;
 import java.nio.file.Path;

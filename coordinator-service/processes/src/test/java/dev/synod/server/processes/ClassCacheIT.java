@@ -2,6 +2,7 @@ package dev.synod.server.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testreport.Packaged;
 import dev.synod.testreport.Slow;
 import java.io.IOException;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.synod.server.processes;
 
+import dev.synod.testreport.Await;
 import dev.synod.testreport.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,5 +1,6 @@
 package dev.synod.server.processes;
 
+import dev.synod.testreport.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

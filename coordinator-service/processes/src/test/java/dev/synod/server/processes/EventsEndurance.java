@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.synod.api.clock.CausalStamp;
 import dev.synod.api.clock.Relation;
+import dev.synod.testreport.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -27,6 +27,7 @@ import dev.synod.server.journal.Identity;
 import dev.synod.server.transport.PeerAddress;
 import dev.synod.server.transport.TcpTransport;
 import dev.synod.server.transport.TransportSettings;
+import dev.synod.testreport.Await;
 import dev.synod.testreport.Ports;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;

@@ -2,6 +2,8 @@ package dev.synod.server.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testreport.ChildProcess;
+import dev.synod.testreport.Packaged;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -17,15 +19,12 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /** One instance as a process, started and ended any number of times with the same directory and ports. */
-final class InstanceProcess implements AutoCloseable {
+final class InstanceProcess extends ChildProcess {
 
     private static final Duration REQUEST_TIME = Duration.ofSeconds(20);
 
-    private final Path log;
     private final int port;
     private String application = Packaged.APPLICATION;
     private List<String> options;
@@ -34,7 +33,6 @@ final class InstanceProcess implements AutoCloseable {
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(Duration.ofSeconds(2))
             .build();
-    private Optional<Process> process = Optional.empty();
 
     /**
      * Not started yet.
@@ -48,7 +46,7 @@ final class InstanceProcess implements AutoCloseable {
 
     /** As the other, with options of its JVM. */
     InstanceProcess(Path log, int port, List<String> options, List<String> settings) {
-        this.log = log;
+        super(log, URI.create("http://127.0.0.1:" + port));
         this.port = port;
         this.options = options;
         this.settings = settings;
@@ -91,7 +89,7 @@ final class InstanceProcess implements AutoCloseable {
 
     /** Processor time since its last start. */
     Duration cpuTime() {
-        return process.orElseThrow().info().totalCpuDuration().orElseThrow();
+        return process().info().totalCpuDuration().orElseThrow();
     }
 
     /** The value of a meter, by its name without tags. */
@@ -117,60 +115,8 @@ final class InstanceProcess implements AutoCloseable {
     }
 
     InstanceProcess start() {
-        try {
-            Files.createDirectories(log.getParent());
-            process = Optional.of(new ProcessBuilder(Packaged.command(application, options, settings))
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                    .start());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        start(Packaged.command(application, options, settings));
         return this;
-    }
-
-    boolean isAlive() {
-        return process.map(Process::isAlive).orElse(false);
-    }
-
-    /** SIGKILL, and returns at once. */
-    void killAtOnce() {
-        process.ifPresent(Process::destroyForcibly);
-    }
-
-    /** SIGKILL, and waits until it is gone. */
-    void kill() {
-        killAtOnce();
-        exitCode(Duration.ofSeconds(10));
-    }
-
-    /** SIGTERM, and returns at once. */
-    void terminate() {
-        signal("TERM");
-    }
-
-    /** SIGSTOP: it is there, and says nothing. */
-    void pause() {
-        signal("STOP");
-    }
-
-    /** SIGCONT. */
-    void resume() {
-        signal("CONT");
-    }
-
-    /** Waits for its end. */
-    int exitCode(Duration within) {
-        try {
-            var ended = process.orElseThrow();
-            if (!ended.waitFor(within.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new AssertionError("still running after " + within.toMillis() + " ms, see " + log);
-            }
-            return ended.exitValue();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
     }
 
     /** As if the disk were full: no file can be written beyond so many bytes from now on. */
@@ -178,44 +124,14 @@ final class InstanceProcess implements AutoCloseable {
         run("prlimit", "--fsize=" + bytes, "--pid", pid());
     }
 
-    private void signal(String name) {
-        run("kill", "-" + name, pid());
-    }
-
     private String pid() {
-        return Long.toString(process.orElseThrow().pid());
+        return Long.toString(process().pid());
     }
 
-    private static void run(String... command) {
-        try {
-            int exit = new ProcessBuilder(command).inheritIO().start().waitFor();
-            if (exit != 0) {
-                throw new IllegalStateException(String.join(" ", command) + " ended with " + exit);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
-    }
-
-    /** Waits until it hears a president and has caught up. */
-    InstanceProcess awaitReady(Duration within) {
-        Await.until("ready, see " + log, within, this::isReadyUnlessEnded);
+    @Override
+    public InstanceProcess awaitReady(Duration within) {
+        super.awaitReady(within);
         return this;
-    }
-
-    /** As {@link #isReady}, but fails if the process has ended. */
-    boolean isReadyUnlessEnded() {
-        if (!isAlive()) {
-            throw new AssertionError("ended with " + exitCode(Duration.ZERO) + ", see " + log + ":\n" + output());
-        }
-        return isReady();
-    }
-
-    boolean isReady() {
-        return statusOf("/actuator/health/readiness") == 200;
     }
 
     /** The status of a GET; 0 where nobody answers. */
@@ -306,18 +222,9 @@ final class InstanceProcess implements AutoCloseable {
         }
     }
 
-    /** All that it wrote, over all of its starts. */
-    String output() {
-        try {
-            return Files.exists(log) ? Files.readString(log) : "";
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     @Override
     public void close() {
-        process.ifPresent(Process::destroyForcibly);
+        kill();
         client.shutdownNow();
     }
 }

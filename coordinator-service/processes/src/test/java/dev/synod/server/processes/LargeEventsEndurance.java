@@ -2,6 +2,7 @@ package dev.synod.server.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testreport.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

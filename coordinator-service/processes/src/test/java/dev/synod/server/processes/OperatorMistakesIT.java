@@ -3,6 +3,7 @@ package dev.synod.server.processes;
 import static dev.synod.server.processes.ClusterOfProcesses.START;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testreport.Await;
 import dev.synod.testreport.Ports;
 import java.io.IOException;
 import java.nio.file.Files;

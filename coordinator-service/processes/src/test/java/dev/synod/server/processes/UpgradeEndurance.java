@@ -3,6 +3,7 @@ package dev.synod.server.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.paxos.FeatureLevel;
+import dev.synod.testreport.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -2,6 +2,7 @@ package dev.synod.server.processes;
 
 import dev.synod.demo.DemoCommand;
 import dev.synod.testreport.Jvm;
+import dev.synod.testreport.Packaged;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

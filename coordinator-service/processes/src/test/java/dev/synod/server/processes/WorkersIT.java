@@ -3,6 +3,7 @@ package dev.synod.server.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.synod.testreport.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

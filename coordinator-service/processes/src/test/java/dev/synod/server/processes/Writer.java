@@ -1,5 +1,6 @@
 package dev.synod.server.processes;
 
+import dev.synod.testreport.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

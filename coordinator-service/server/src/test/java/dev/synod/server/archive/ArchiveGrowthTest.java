@@ -6,6 +6,7 @@ import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.TopicName;
 import dev.synod.server.ops.ArchiveHealth;
 import dev.synod.service.EventFilter;
+import dev.synod.testreport.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

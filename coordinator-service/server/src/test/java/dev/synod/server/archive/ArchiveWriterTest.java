@@ -11,6 +11,7 @@ import dev.synod.server.journal.jpa.Postgres;
 import dev.synod.server.ops.ArchiveHealth;
 import dev.synod.service.ArchiveUnavailableException;
 import dev.synod.service.EventFilter;
+import dev.synod.testreport.Await;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Duration;

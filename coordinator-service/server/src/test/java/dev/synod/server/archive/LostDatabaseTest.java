@@ -7,9 +7,10 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.synod.coordination.name.Position;
 import dev.synod.service.EventFilter;
+import dev.synod.testreport.Await;
 import dev.synod.testreport.Ports;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
+import dev.synod.testreport.PostgresServer;
+import dev.synod.testreport.PostgresServer.Commits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -29,12 +30,8 @@ class LostDatabaseTest {
     @TempDir
     Path directory;
 
-    private EmbeddedPostgres server(int port) throws IOException {
-        return EmbeddedPostgres.builder()
-                .setPort(port)
-                .setDataDirectory(directory.resolve("data"))
-                .setCleanDataDirectory(false)
-                .start();
+    private PostgresServer server(int port) {
+        return PostgresServer.startIn(directory.resolve("data"), port, Commits.QUICK);
     }
 
     @Test
@@ -58,7 +55,7 @@ class LostDatabaseTest {
             archiveWriter.start();
             Await.until("it fails", SOON, () -> archiveWriter.status().failure().isPresent());
             try (var first = server(port)) {
-                assertThat(first.getPort()).isEqualTo(port);
+                assertThat(first.port()).isEqualTo(port);
                 Await.until("all is archived", SOON, () -> through(archiveWriter, 600));
                 Await.until("it is told", SOON, () -> source.told.equals(Optional.of(new Position(600))));
                 Await.until("it answers", SOON, () -> archiveWriter.status().failure().isEmpty());
@@ -68,7 +65,7 @@ class LostDatabaseTest {
             assertThat(archiveWriter.status().lag()).isEqualTo(4_400);
             assertThat(source.told).as("nothing is trimmed meanwhile").contains(new Position(600));
             try (var second = server(port)) {
-                assertThat(second.getPort()).isEqualTo(port);
+                assertThat(second.port()).isEqualTo(port);
                 Await.until("it catches up", SOON, () -> through(archiveWriter, 5_000));
                 assertThat(archiveWriter.status().lag()).isZero();
                 try (var archive = Archive.open(settings, Story::json)) {

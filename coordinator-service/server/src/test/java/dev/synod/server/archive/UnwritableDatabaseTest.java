@@ -13,6 +13,7 @@ import dev.synod.coordination.name.Position;
 import dev.synod.server.journal.jpa.Postgres;
 import dev.synod.service.ArchiveUnavailableException;
 import dev.synod.service.EventFilter;
+import dev.synod.testreport.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.synod.server.http;
 
-import dev.synod.server.rest.Eventually;
+import dev.synod.testreport.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +48,7 @@ public final class TakenPlaces implements AutoCloseable {
         var places = new TakenPlaces(context.getBean(Admission.class));
         while (places.taken.size() < places.admission.limits().sending()) {
             var slot = places.another();
-            Eventually.await("a place for a large request", () -> places.admission.enterLarge(slot));
+            Await.until("a place for a large request", () -> places.admission.enterLarge(slot));
         }
         return places;
     }

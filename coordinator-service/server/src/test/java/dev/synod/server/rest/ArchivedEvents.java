@@ -14,6 +14,7 @@ import dev.synod.server.archive.CircuitBreakerArchive;
 import dev.synod.server.rest.Http.Answered;
 import dev.synod.server.rest.event.JacksonEventJson;
 import dev.synod.server.wiring.LocalLedger;
+import dev.synod.testreport.Await;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.sql.DriverManager;
@@ -73,7 +74,7 @@ abstract class ArchivedEvents {
         topic = Http.unique("topic");
         events = "/v1/topics/" + topic + "/events";
         session = http.session();
-        Eventually.await("the archive is open", () -> node.readLocally(state -> state.topics().archived()).join()
+        Await.until("the archive is open", () -> node.readLocally(state -> state.topics().archived()).join()
                         instanceof Answer.Done<Optional<Position>> done
                 && done.value().filter(it -> it.isAfter(Position.ZERO)).isPresent());
         node.submit(new Command.KeepEvents(KEPT, 1 << 24), Duration.ofSeconds(5)).join();
@@ -102,7 +103,7 @@ abstract class ArchivedEvents {
     }
 
     private void awaitTrimmed(long through) {
-        Eventually.await("trimmed through " + through, () -> firstKept() > through);
+        Await.until("trimmed through " + through, () -> firstKept() > through);
     }
 
     private static List<Long> sequences(Answered page) {
@@ -171,7 +172,7 @@ abstract class ArchivedEvents {
         awaitTrimmed(8);
         int awaited = coordinator.awaited();
         var later = CompletableFuture.supplyAsync(() -> http.get(events + "?after=0&wait=20s&type=new"));
-        Eventually.await("the wait", () -> coordinator.awaited() > awaited);
+        Await.until("the wait", () -> coordinator.awaited() > awaited);
         publish("new", session, "");
 
         assertThat(sequences(later.join())).containsExactly(11L);
@@ -280,7 +281,7 @@ abstract class ArchivedEvents {
         for (int i = 0; i < 5; i++) {
             http.put("/v1/locks/" + topic + "-" + i + "/holds/h", "{\"session\":\"" + session + "\"}").is(200);
         }
-        Eventually.await("trimmed", () -> http.get("/v1/topics?prefix=synod.locks").json().path("topics").get(0)
+        Await.until("trimmed", () -> http.get("/v1/topics?prefix=synod.locks").json().path("topics").get(0)
                         .path("firstSequence").asLong()
                 > released.path("sequence").asLong());
 

@@ -6,6 +6,7 @@ import static dev.synod.server.rest.CallersUnderTest.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.server.security.AuditSettings;
+import dev.synod.testreport.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -252,7 +253,7 @@ class AuditTest {
     }
 
     private static JsonNode line(String path, Predicate<JsonNode> wanted) {
-        Eventually.await("a line for " + path, () -> find(path, wanted).isPresent());
+        Await.until("a line for " + path, () -> find(path, wanted).isPresent());
         return find(path, wanted).orElseThrow();
     }
 

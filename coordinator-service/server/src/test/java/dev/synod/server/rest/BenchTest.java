@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.synod.server.SynodServer;
 import dev.synod.server.cli.process.ExitCode;
+import dev.synod.testreport.Await;
 import dev.synod.testreport.Jvm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -98,7 +99,7 @@ class BenchTest {
     @Test
     void removesWhatItCreatedWhenItIsStopped() throws IOException, InterruptedException {
         var bench = bench("writes", "--for=1h", "--clients=4");
-        Eventually.await("events", () -> count("topics") == 1);
+        Await.until("events", () -> count("topics") == 1);
         assertThat(count("sessions")).isEqualTo(4);
 
         bench.destroy();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.api.ProblemType;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.server.rest.Http.Answered;
+import dev.synod.testreport.Await;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.concurrent.CompletableFuture;
@@ -216,7 +217,7 @@ class ContextsTest {
         int awaited = coordinator.awaited();
         CompletableFuture<Answered> second = http.putLater(
                 "/v1/locks/" + name + "/holds/second", holding(",\"wait\":\"20s\""));
-        Eventually.await("the wait", () -> coordinator.awaited() > awaited);
+        Await.until("the wait", () -> coordinator.awaited() > awaited);
         http.delete("/v1/locks/" + name + "/holds/first").is(204);
 
         Answered granted = second.join().is(200);

@@ -10,6 +10,7 @@ import dev.synod.server.journal.Identity;
 import dev.synod.server.journal.jpa.JpaJournal;
 import dev.synod.server.journal.jpa.Postgres;
 import dev.synod.server.rest.EarlierBuildsInPostgresTest.Rows;
+import dev.synod.testreport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -66,8 +67,8 @@ class EarlierBuildsInPostgresTest {
 
     @Test
     void answersAsTheReleaseDidAlsoWithEventsThatOnlyTheArchiveHas() throws Exception {
-        Eventually.await("a ready node", () -> node.status().ready());
-        Eventually.await("an open archive", () -> http.get("/v1/topics/orders/events").status() == 200);
+        Await.until("a ready node", () -> node.status().ready());
+        Await.until("an open archive", () -> http.get("/v1/topics/orders/events").status() == 200);
 
         assertThat(http.get("/v1/topics?prefix=orders").json().at("/topics/0/firstSequence").asLong()).isEqualTo(2);
         EarlierBuilds.assertAnswers(http, OF_RELEASE.resolve("database.json"));

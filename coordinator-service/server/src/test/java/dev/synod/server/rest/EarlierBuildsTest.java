@@ -18,6 +18,7 @@ import dev.synod.server.journal.FileJournal;
 import dev.synod.server.journal.Identity;
 import dev.synod.server.journal.storage.JournalRefusedException;
 import dev.synod.server.wiring.SnapshotRestore;
+import dev.synod.testreport.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -76,7 +77,7 @@ class EarlierBuildsTest {
             loop.start();
         }
         for (var node : nodes.values()) {
-            Eventually.await("a ready node", () -> node.status().ready());
+            Await.until("a ready node", () -> node.status().ready());
             coordinator.passTo(node);
             EarlierBuilds.assertAnswers(http, stored);
         }
@@ -84,7 +85,7 @@ class EarlierBuildsTest {
 
     private static void assertSnapshot(Node node, Path stored) {
         var made = node.snapshot();
-        Eventually.await("a snapshot", () -> {
+        Await.until("a snapshot", () -> {
             node.turn();
             return made.isDone();
         });

@@ -2,6 +2,7 @@ package dev.synod.server.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testreport.Await;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -188,7 +189,7 @@ class ElectionsTest {
     private CompletableFuture<Http.Answered> poll(String query) {
         int before = coordinator.awaited();
         var answer = CompletableFuture.supplyAsync(() -> http.get(election + query));
-        Eventually.await("it waits", () -> coordinator.awaited() > before);
+        Await.until("it waits", () -> coordinator.awaited() > before);
         return answer;
     }
 }

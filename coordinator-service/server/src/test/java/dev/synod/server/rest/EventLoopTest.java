@@ -6,6 +6,7 @@ import dev.synod.coordination.name.Position;
 import dev.synod.node.port.Answer;
 import dev.synod.server.http.TakenPlaces;
 import dev.synod.server.rest.ScriptedCoordinator.Asked;
+import dev.synod.testreport.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -114,7 +115,7 @@ class EventLoopTest {
         coordinator.answerNext(Asked.READ, late);
         int before = coordinator.asked();
         client.send(request("GET", lock, ""));
-        Eventually.await("the first request waits", () -> coordinator.asked() > before);
+        Await.until("the first request waits", () -> coordinator.asked() > before);
         client.send(request("GET", lock + "/check?fencingToken=1", ""));
         awaitARound();
 
@@ -130,7 +131,7 @@ class EventLoopTest {
         http.put(lock + "/holds/a", of(first, "0s")).is(200);
         int before = coordinator.awaited();
         client.send(request("PUT", lock + "/holds/b", of(http.session(), "30s")));
-        Eventually.await("it waits", () -> coordinator.awaited() > before);
+        Await.until("it waits", () -> coordinator.awaited() > before);
 
         http.delete(lock + "/holds/a").is(204);
 
@@ -151,11 +152,11 @@ class EventLoopTest {
         http.put(lock + "/holds/a", of(http.session(), "0s")).is(200);
         int before = coordinator.awaited();
         client.send(request("PUT", lock + "/holds/b", of(http.session(), "60s")));
-        Eventually.await("it waits", () -> coordinator.awaited() > before);
+        Await.until("it waits", () -> coordinator.awaited() > before);
 
         client.socket.close();
 
-        Eventually.await("it has left", () -> http.get(lock + "/holds/b").response().statusCode() == 404);
+        Await.until("it has left", () -> http.get(lock + "/holds/b").response().statusCode() == 404);
     }
 
     @Test
@@ -231,7 +232,7 @@ class EventLoopTest {
     /** A wrong no only ends the test's first part early. */
     private boolean isAskedSoon(int before) {
         long end = System.nanoTime() + Duration.ofMillis(300).toNanos();
-        Eventually.await("an end", () -> coordinator.asked() > before || System.nanoTime() - end > 0);
+        Await.until("an end", () -> coordinator.asked() > before || System.nanoTime() - end > 0);
         return coordinator.asked() > before;
     }
 

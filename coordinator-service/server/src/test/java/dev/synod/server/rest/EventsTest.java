@@ -9,6 +9,7 @@ import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.Position;
 import dev.synod.node.port.Answer;
 import dev.synod.server.rest.Http.Answered;
+import dev.synod.testreport.Await;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
@@ -269,7 +270,7 @@ class EventsTest {
         void waitsForTheNext() {
             int awaited = coordinator.awaited();
             var later = CompletableFuture.supplyAsync(() -> http.get(events + "?wait=20s&type=b"));
-            Eventually.await("the wait", () -> coordinator.awaited() > awaited);
+            Await.until("the wait", () -> coordinator.awaited() > awaited);
             publish("a");
             publish("b");
 

@@ -9,6 +9,7 @@ import dev.synod.node.Node;
 import dev.synod.node.port.Answer;
 import dev.synod.server.archive.ArchiveSettings;
 import dev.synod.server.rest.EventsWithoutTheirArchiveTest.Nowhere;
+import dev.synod.testreport.Await;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -44,7 +45,7 @@ class EventsWithoutTheirArchiveTest {
     /** A quarter of the state's memory, which is 64 MiB, in events of a quarter of a MiB each. */
     @Test
     void nothingIsTrimmedAndWhatIsTooMuchIsRefusedWhileTheRestGoesOn() {
-        Eventually.await("events wait for it", () -> node.readLocally(state -> state.topics().archived()).join()
+        Await.until("events wait for it", () -> node.readLocally(state -> state.topics().archived()).join()
                         instanceof Answer.Done<Optional<Position>> done
                 && done.value().equals(Optional.of(Position.ZERO)));
         node.submit(new Command.KeepEvents(2, 1 << 20), Duration.ofSeconds(5)).join();

@@ -6,6 +6,7 @@ import dev.synod.api.ProblemType;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.node.port.Answer;
+import dev.synod.testreport.Await;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -111,7 +112,7 @@ class ManyHoldsTest {
     void areAwaitedUntilTheLastOfThemIsFree() {
         http.hold(b, "other", http.session()).is(200);
         CompletableFuture<Http.Answered> answer = http.putLater(path, body(http.session(), ",\"wait\":\"30s\""));
-        Eventually.await("a place in the queue", () -> !http.get("/v1/locks/" + b).json().path("waiting").isEmpty());
+        Await.until("a place in the queue", () -> !http.get("/v1/locks/" + b).json().path("waiting").isEmpty());
 
         http.delete("/v1/locks/" + b + "/holds/other").is(204);
 

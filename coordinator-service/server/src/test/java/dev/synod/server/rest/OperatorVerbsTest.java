@@ -3,6 +3,7 @@ package dev.synod.server.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.server.cli.FakeTools;
+import dev.synod.testreport.Await;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -43,7 +44,7 @@ class OperatorVerbsTest {
         var verb = CompletableFuture.supplyAsync(
                 () -> run(line, "--", "sh", "-c", "touch \"$0\"; exec sleep 100", ready.toString()),
                 Thread.ofPlatform()::start);
-        Eventually.await("its program", () -> Files.exists(ready) || verb.isDone());
+        Await.until("its program", () -> Files.exists(ready) || verb.isDone());
         return verb;
     }
 

@@ -3,6 +3,7 @@ package dev.synod.server.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.server.cli.FakeTools;
+import dev.synod.testreport.Await;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.concurrent.CompletableFuture;
@@ -107,11 +108,11 @@ class PartitionsTest {
         int before = coordinator.awaited();
         var path = "/v1/partitions/" + group + "?wait=60s&afterVersion=" + version;
         var answer = CompletableFuture.supplyAsync(() -> http.get(path), Thread.ofPlatform()::start);
-        Eventually.await("it waits", () -> coordinator.awaited() > before);
+        Await.until("it waits", () -> coordinator.awaited() > before);
 
         change.run();
 
-        Eventually.await("it is answered", answer::isDone);
+        Await.until("it is answered", answer::isDone);
         assertThat(answer.join().is(200).text("version")).isNotEqualTo(version);
     }
 

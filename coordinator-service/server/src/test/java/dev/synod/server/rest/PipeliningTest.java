@@ -2,6 +2,7 @@ package dev.synod.server.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testreport.Await;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -46,7 +47,7 @@ class PipeliningTest {
             flood(get("/v1/nothing").repeat(1_000));
         }
 
-        Eventually.await("each has many answers", () -> served.getCount() == 0);
+        Await.until("each has many answers", () -> served.getCount() == 0);
         for (int time = 0; time < 20; time++) {
             try (var probe = PlainConnection.to(http.port())) {
                 assertThat(probe.ask(get("/v1/cluster"))).contains(" 200 ");

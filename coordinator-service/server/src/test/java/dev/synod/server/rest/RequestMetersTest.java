@@ -3,6 +3,7 @@ package dev.synod.server.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.api.ProblemType;
+import dev.synod.testreport.Await;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -45,8 +46,8 @@ class RequestMetersTest {
         http.get("/v1/locks/a").is(200);
         http.get("/v1/locks/a%62").is(200);
 
-        Eventually.await("both are counted", () -> requests("GET", "/v1/locks/{lock}") == 2);
-        Eventually.await("both are measured", () -> measured("GET", "/v1/locks/{lock}") == 2);
+        Await.until("both are counted", () -> requests("GET", "/v1/locks/{lock}") == 2);
+        Await.until("both are measured", () -> measured("GET", "/v1/locks/{lock}") == 2);
         assertThat(registry.find("synod.http.request").tag("endpoint", "/v1/locks/{lock}").timers())
                 .allMatch(timer -> timer.max(TimeUnit.SECONDS) > 0 && timer.max(TimeUnit.SECONDS) < 60);
     }
@@ -55,12 +56,12 @@ class RequestMetersTest {
     void aRequestThatWaitsForALockIsCountedAndNotMeasured() {
         String lock = Http.unique("lock");
         http.hold(lock, "first", http.session()).is(200);
-        Eventually.await("the holder is measured", () -> measured("PUT", HOLD) == 1);
+        Await.until("the holder is measured", () -> measured("PUT", HOLD) == 1);
         String body = "{\"session\":\"" + http.session() + "\",\"wait\":\"100ms\"}";
 
         http.put("/v1/locks/" + lock + "/holds/second", body).is(ProblemType.LOCK_UNAVAILABLE);
 
-        Eventually.await("it is counted", () -> requests("PUT", HOLD) == 2);
+        Await.until("it is counted", () -> requests("PUT", HOLD) == 2);
         assertThat(measured("PUT", HOLD)).isEqualTo(1);
     }
 }

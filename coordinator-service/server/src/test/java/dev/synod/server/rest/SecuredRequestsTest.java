@@ -9,6 +9,7 @@ import dev.synod.server.http.TakenPlaces;
 import dev.synod.server.http.TrustedProxies;
 import dev.synod.server.security.AuditSettings;
 import dev.synod.server.transport.tls.Authority;
+import dev.synod.testreport.Await;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.pkitesting.X509Bundle;
 import java.io.BufferedOutputStream;
@@ -189,12 +190,12 @@ class SecuredRequestsTest {
     void noticesThatATokenIsWithdrawn() throws IOException {
         String read = request("GET " + lock, "Authorization: Bearer leaving-secret\r\n", "");
         CallersUnderTest.write(CALLERS, SHOP, bearer("leaving", "leaving-secret", RIGHTS));
-        Eventually.await("it is known", () -> client.ask(read).contains(" 200 "));
+        Await.until("it is known", () -> client.ask(read).contains(" 200 "));
         onTheLoop(read, 200);
 
         CallersUnderTest.write(CALLERS, SHOP);
 
-        Eventually.await("it is refused", () -> client.ask(read).contains(" 401 "));
+        Await.until("it is refused", () -> client.ask(read).contains(" 401 "));
     }
 
     @ParameterizedTest
@@ -206,7 +207,7 @@ class SecuredRequestsTest {
                 .contains("X-Content-Type-Options: nosniff", "X-Frame-Options: DENY", "Strict-Transport-Security")
                 .contains("Cache-Control: no-store")
                 .doesNotContain("Set-Cookie");
-        Eventually.await("it is logged", () -> logged().size() == 1);
+        Await.until("it is logged", () -> logged().size() == 1);
         assertThat(logged().getFirst()).contains("\"caller\":\"shop\"", "\"names\"");
     }
 
@@ -214,7 +215,7 @@ class SecuredRequestsTest {
     void logsTheAddressThatAProxyNames() {
         client.ask(request("GET " + lock, TOKEN + "X-Forwarded-For: 203.0.113.7\r\n", ""));
 
-        Eventually.await("it is logged", () -> logged().size() == 1);
+        Await.until("it is logged", () -> logged().size() == 1);
         assertThat(logged().getFirst()).contains("\"from\":\"203.0.113.7\"");
     }
 
@@ -271,7 +272,7 @@ class SecuredRequestsTest {
             assertThat(client.ask(keepAlive)).contains(" 200 ");
         }
 
-        Eventually.await("all are measured", () -> timer.count() >= before + 20);
+        Await.until("all are measured", () -> timer.count() >= before + 20);
     }
 
     /** So a flood of handshakes keeps no request waiting, and a request that waits stops no handshake. */
@@ -288,7 +289,7 @@ class SecuredRequestsTest {
 
     /** A thread verifies a new JWT. So it asks again. */
     private void onTheLoop(String request, int status) {
-        Eventually.await("the loop serves " + request, () -> {
+        Await.until("the loop serves " + request, () -> {
             assertThat(client.ask(request)).contains(" " + status + " ");
             return !coordinator.lastThread().isVirtual();
         });
@@ -320,7 +321,7 @@ class SecuredRequestsTest {
         client.send("\r\n");
         client.close();
 
-        Eventually.await("the queue is left", () -> !hasWaiter());
+        Await.until("the queue is left", () -> !hasWaiter());
     }
 
     /** The second record may be as large as TLS allows, and arrives when the buffer has the first one. */
@@ -342,7 +343,7 @@ class SecuredRequestsTest {
         assertThat(client.ask(request("PUT " + lock + "/holds/a", TOKEN, hold(session)))).startsWith("HTTP/1.1 200");
         String body = "{\"session\":\"" + session + "\",\"wait\":\"" + wait + "\"}";
         client.send(request("PUT " + lock + "/holds/b", TOKEN, body));
-        Eventually.await("it waits", this::hasWaiter);
+        Await.until("it waits", this::hasWaiter);
     }
 
     private boolean hasWaiter() {

@@ -3,6 +3,7 @@ package dev.synod.server.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.api.ProblemType;
+import dev.synod.testreport.Await;
 import java.net.http.HttpRequest.BodyPublishers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,7 +94,7 @@ class SessionInRequestTest {
         String waits = "{%s,\"wait\":\"1500ms\"}".formatted(open("k").replace("1m", "1s"));
 
         var waiting = http.putLater(LOCK.formatted(thing), waits);
-        Eventually.await("it waits in its session", () -> sessions().size() == 1);
+        Await.until("it waits in its session", () -> sessions().size() == 1);
 
         waiting.join().is(ProblemType.LOCK_UNAVAILABLE);
         assertThat(sessions()).isEmpty();
@@ -103,7 +104,7 @@ class SessionInRequestTest {
     void keepTheSessionInWhichTheyGetTheLockLater() {
         http.hold(thing, "first", http.session()).is(200);
         var waiting = http.putLater(LOCK.formatted(thing), "{%s,\"wait\":\"30s\"}".formatted(open("k")));
-        Eventually.await("it waits in its session", () -> sessions().size() == 1);
+        Await.until("it waits in its session", () -> sessions().size() == 1);
 
         http.delete("/v1/locks/" + thing + "/holds/first").is(204);
 

@@ -2,6 +2,7 @@ package dev.synod.server.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testreport.Await;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -25,7 +26,7 @@ class ShutdownTest {
         http.hold("lock", "a", http.session()).is(200);
         var waiting = http.putLater("/v1/locks/lock/holds/b", waiting(http.session(), ""));
         var queued = http.putLater("/v1/locks/lock/holds/c", waiting(http.session(), ",\"queue\":true"));
-        Eventually.await("both wait", () -> http.get("/v1/locks/lock").json().path("waiting").size() == 2);
+        Await.until("both wait", () -> http.get("/v1/locks/lock").json().path("waiting").size() == 2);
         long began = System.nanoTime();
 
         server.close();

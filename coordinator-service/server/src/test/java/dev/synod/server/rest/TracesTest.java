@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.server.ops.OpenTelemetryTracing;
 import dev.synod.server.ops.Tracing;
+import dev.synod.testreport.Await;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.sdk.testing.exporter.InMemorySpanExporter;
 import io.opentelemetry.sdk.trace.data.SpanData;
@@ -79,7 +80,7 @@ class TracesTest {
             forget();
             long token = acquire(Http.unique("lock"), accept, "01").is(200).number("fencingToken");
             // The answer can arrive before its span has ended.
-            Eventually.await("five spans", () -> spans.getFinishedSpanItems().size() == 5);
+            Await.until("five spans", () -> spans.getFinishedSpanItems().size() == 5);
 
             var request = span("PUT /v1/locks/{lock}/holds/{hold}");
             var command = span("Acquire");
@@ -100,7 +101,7 @@ class TracesTest {
         String parent = "00-" + TRACE + "-" + CALLER + "-01";
         http.send(http.to("/actuator/health/liveness").header("traceparent", parent).GET());
         http.send(http.to("/%761/locks/ledger").header("traceparent", parent).GET()).is(200);
-        Eventually.await("a span", () -> !spans.getFinishedSpanItems().isEmpty());
+        Await.until("a span", () -> !spans.getFinishedSpanItems().isEmpty());
 
         assertThat(spans.getFinishedSpanItems()).extracting(SpanData::getName).containsExactly("GET /v1/locks/{lock}");
     }
@@ -110,7 +111,7 @@ class TracesTest {
         acquire(Http.unique("lock"), "application/json", "00").is(200);
         http.get("/v1/locks/ledger").is(200);
         acquire(Http.unique("lock"), "application/json", "01").is(200);
-        Eventually.await("five spans", () -> spans.getFinishedSpanItems().size() >= 5);
+        Await.until("five spans", () -> spans.getFinishedSpanItems().size() >= 5);
 
         assertThat(spans.getFinishedSpanItems()).hasSize(5);
     }
@@ -127,7 +128,7 @@ class TracesTest {
             assertThat(List.of(recorded.answer(), other.answer())).allMatch(answer -> answer.contains(" 204 "));
         }
 
-        Eventually.await("five spans", () -> spans.getFinishedSpanItems().size() == 5);
+        Await.until("five spans", () -> spans.getFinishedSpanItems().size() == 5);
         assertThat(span("Release").getParentSpanId())
                 .isEqualTo(span("DELETE /v1/locks/{lock}/holds/{hold}").getSpanId());
         var left = new CompletableFuture<Span>();

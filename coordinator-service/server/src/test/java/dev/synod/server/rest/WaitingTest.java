@@ -10,6 +10,7 @@ import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.node.port.Answer;
 import dev.synod.server.http.HeapLimits;
+import dev.synod.testreport.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -136,7 +137,7 @@ class WaitingTest {
         String session = http.session();
         var given = waitInQueue("b", session, "400ms");
         var again = http.putLater(path("b"), body(session, "30s"));
-        Eventually.await("both requests in", () -> acquisitions() >= 3);
+        Await.until("both requests in", () -> acquisitions() >= 3);
 
         given.join().is(ProblemType.LOCK_UNAVAILABLE);
         http.delete(path("first")).is(204);
@@ -149,7 +150,7 @@ class WaitingTest {
         try (var client = waitingClient("60s")) {
             assertThat(client.socket.isConnected()).isTrue();
         }
-        Eventually.await("the queue is left", () -> waiting() == 0);
+        Await.until("the queue is left", () -> waiting() == 0);
     }
 
     @Test
@@ -157,7 +158,7 @@ class WaitingTest {
         try (var client = waitingClient("60s")) {
             client.socket.setSoLinger(true, 0);
         }
-        Eventually.await("the queue is left", () -> waiting() == 0);
+        Await.until("the queue is left", () -> waiting() == 0);
     }
 
     @Test
@@ -165,7 +166,7 @@ class WaitingTest {
         try (var client = waitingClient("60s")) {
             client.send("\r\n");
         }
-        Eventually.await("the queue is left", () -> waiting() == 0);
+        Await.until("the queue is left", () -> waiting() == 0);
     }
 
     @Test
@@ -175,7 +176,7 @@ class WaitingTest {
             letItLookAtTheConnection();
             client.socket.setSoLinger(true, 0);
         }
-        Eventually.await("the queue is left", () -> waiting() == 0);
+        Await.until("the queue is left", () -> waiting() == 0);
     }
 
     @Test
@@ -215,9 +216,9 @@ class WaitingTest {
             client.send("GET /v1/cluster HTTP/1.1\r\nHost: localhost\r\n\r\n");
             assertThat(client.answer()).startsWith("HTTP/1.1 200");
             client.send(putRequest("60s"));
-            Eventually.await("it waits", () -> waiting() == 1);
+            Await.until("it waits", () -> waiting() == 1);
         }
-        Eventually.await("the queue is left", () -> waiting() == 0);
+        Await.until("the queue is left", () -> waiting() == 0);
     }
 
     @Test
@@ -236,14 +237,14 @@ class WaitingTest {
     /** Otherwise a few dozen of them, on a node that is behind, would take the places of all other requests. */
     @Test
     void aRequestThatWaitsForAPositionCountsAsWaiting() throws IOException {
-        Eventually.await("earlier requests have ended", () -> waitingPlaces.availablePermits() == limits.waiting());
+        Await.until("earlier requests have ended", () -> waitingPlaces.availablePermits() == limits.waiting());
         var far = new Position(1L << 53);
         var reached = new CompletableFuture<Answer<?>>();
         String request = putRequest("60s").replace("Host:", "Synod-After: " + far.number() + "\r\nHost:");
         coordinator.answerNext(ScriptedCoordinator.Asked.CAUGHT_UP, reached);
         try (var client = PlainConnection.to(http.port())) {
             client.send(request);
-            Eventually.await("it waits", () -> waitingPlaces.availablePermits() < limits.waiting());
+            Await.until("it waits", () -> waitingPlaces.availablePermits() < limits.waiting());
             assertThat(waiting()).as("not yet for the lock").isZero();
 
             http.delete(path("first")).is(204);
@@ -291,7 +292,7 @@ class WaitingTest {
 
     private CompletableFuture<Http.Answered> waitInQueue(String hold, String session, String wait) {
         var answer = http.putLater(path(hold), body(session, wait));
-        Eventually.await("it waits", () -> waiting() == 1);
+        Await.until("it waits", () -> waiting() == 1);
         return answer;
     }
 
@@ -299,7 +300,7 @@ class WaitingTest {
     private PlainConnection waitingClient(String wait) {
         var client = PlainConnection.to(http.port());
         client.send(putRequest(wait));
-        Eventually.await("it waits", () -> waiting() == 1);
+        Await.until("it waits", () -> waiting() == 1);
         return client;
     }
 

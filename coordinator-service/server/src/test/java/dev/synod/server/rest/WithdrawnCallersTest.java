@@ -6,6 +6,7 @@ import static dev.synod.server.rest.CallersUnderTest.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.node.port.Answer;
+import dev.synod.testreport.Await;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -46,7 +47,7 @@ class WithdrawnCallersTest {
     @BeforeEach
     void takeTheLock() throws IOException {
         CallersUnderTest.write(FILE, OPERATOR, bearer("shop", "shop-secret", "*:*:*"));
-        Eventually.await("the caller is known", () -> http.send(with("shop-secret", http.to("/v1/locks").GET()))
+        Await.until("the caller is known", () -> http.send(with("shop-secret", http.to("/v1/locks").GET()))
                 .status() == 200);
         http.send(with("operator-secret", json(http.to("/v1/locks/l/holds/h"), "PUT", "{\"ttl\":\"5m\"}"))).is(200);
     }
@@ -60,7 +61,7 @@ class WithdrawnCallersTest {
                 status(json(http.to("/v1/locks/l/holds/waiting"), "PUT", "{\"ttl\":\"1m\",\"wait\":\"50s\"}")),
                 status(http.to("/v1/elections/e?wait=50s").GET()),
                 status(http.to("/v1/topics/quiet/events?wait=50s").GET()));
-        Eventually.await("it waits", () -> queue() == 1);
+        Await.until("it waits", () -> queue() == 1);
         var news = CompletableFuture.runAsync(() -> stream.body().forEach(line -> {}));
         var leaders = CompletableFuture.runAsync(() -> electionStream.body().forEach(line -> {}));
         assertThat(news.isDone() || leaders.isDone() || ends.stream().anyMatch(CompletableFuture::isDone)).isFalse();
@@ -82,7 +83,7 @@ class WithdrawnCallersTest {
         coordinator.answerNext(ScriptedCoordinator.Asked.CAUGHT_UP, neverReached);
         int asked = coordinator.asked();
         var end = status(http.to("/v1/locks/l").header("Synod-After", "" + (1L << 53)).GET());
-        Eventually.await("it waits", () -> coordinator.asked() > asked);
+        Await.until("it waits", () -> coordinator.asked() > asked);
 
         CallersUnderTest.write(FILE, OPERATOR);
 

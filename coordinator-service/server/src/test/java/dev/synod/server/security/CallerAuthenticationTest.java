@@ -7,7 +7,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import dev.synod.server.rest.Eventually;
+import dev.synod.testreport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,13 +91,13 @@ class CallerAuthenticationTest {
     void aRequestLastsAsLongAsANewOneWouldBeAllowed() {
         var permission = authenticate("a.b.shop").permission();
 
-        Eventually.await("another check", () -> {
+        Await.until("another check", () -> {
             assertThat(permission.refusal()).isEmpty();
             return checks.get() > 1;
         });
         isWithdrawn.set(true);
 
-        Eventually.await("a refusal", () -> permission.refusal().isPresent());
+        Await.until("a refusal", () -> permission.refusal().isPresent());
     }
 
     /** Without a place, a request is refused before its JWT can be verified again. */

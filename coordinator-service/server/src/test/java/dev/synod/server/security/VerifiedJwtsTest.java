@@ -3,8 +3,8 @@ package dev.synod.server.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.synod.server.rest.Eventually;
 import dev.synod.server.security.VerifiedJwts.Claims;
+import dev.synod.testreport.Await;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -122,7 +122,7 @@ class VerifiedJwtsTest {
         assertThat(isValid.test(NOW.plusSeconds(31))).as("while the issuer is asked").isTrue();
         verdict.complete(Optional.empty());
 
-        Eventually.await("the refusal", () -> !isValid.test(NOW.plusSeconds(32)));
+        Await.until("the refusal", () -> !isValid.test(NOW.plusSeconds(32)));
     }
 
     /** A stream makes no test while it writes, and its client decides how long that takes. */
@@ -131,7 +131,7 @@ class VerifiedJwtsTest {
         verified.verify(hash, NOW, () -> Optional.of(CLAIMS));
         var tester = Thread.currentThread();
         var isValid = verified.watch(hash, () -> {
-            Eventually.await("the test waits", () -> tester.getState() == Thread.State.WAITING);
+            Await.until("the test waits", () -> tester.getState() == Thread.State.WAITING);
             return Optional.empty();
         });
         assertThat(isValid.test(NOW.plusSeconds(1))).isTrue();
@@ -150,13 +150,13 @@ class VerifiedJwtsTest {
 
         for (int minute = 1; minute < 15; minute++) {
             int due = minute;
-            Eventually.await("a check", () -> {
+            Await.until("a check", () -> {
                 assertThat(isValid.test(NOW.plusSeconds(60L * due))).isTrue();
                 return checks.get() >= due;
             });
         }
 
-        Eventually.await("the end", () -> !isValid.test(NOW.plusSeconds(900)));
+        Await.until("the end", () -> !isValid.test(NOW.plusSeconds(900)));
     }
 
     @Test
@@ -170,7 +170,7 @@ class VerifiedJwtsTest {
         IntStream.range(0, VerifiedJwts.MOST).forEach(
                 i -> verified.verify(TokenHash.shown("a.b." + i), NOW.plusMillis(1), () -> Optional.of(CLAIMS)));
 
-        Eventually.await("several checks", () -> {
+        Await.until("several checks", () -> {
             assertThat(isValid.test(NOW.plusSeconds(1))).isTrue();
             return checks.get() >= 3;
         });
@@ -184,11 +184,11 @@ class VerifiedJwtsTest {
         var isValid = verified.watch(hash, VerifiedJwtsTest::down);
 
         var tests = new AtomicInteger();
-        Eventually.await("time for a check, which would fail", () -> {
+        Await.until("time for a check, which would fail", () -> {
             assertThat(isValid.test(NOW.plusSeconds(11))).isTrue();
             return tests.incrementAndGet() > 20;
         });
-        Eventually.await("the end, also in an outage", () -> !isValid.test(NOW.plusSeconds(13)));
+        Await.until("the end, also in an outage", () -> !isValid.test(NOW.plusSeconds(13)));
     }
 
     private void isUnavailableAt(int second) {

@@ -2,8 +2,8 @@ package dev.synod.server.cli.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.server.cli.Eventually;
 import dev.synod.server.cli.process.ExitCode;
+import dev.synod.testreport.Await;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -53,9 +53,9 @@ class GuardedProgramTest {
         var lostAt = new AtomicLong();
 
         int code = run("trap 'touch stopped' TERM; touch ready; while :; do sleep 0.05; done", () -> {
-            Eventually.await("its start", () -> exists("ready"));
+            Await.until("its start", () -> exists("ready"));
             worker.interrupt();
-            Eventually.await("its SIGTERM", () -> exists("stopped"));
+            Await.until("its SIGTERM", () -> exists("stopped"));
             lostAt.set(System.nanoTime());
             return "it has expired";
         });
@@ -72,7 +72,7 @@ class GuardedProgramTest {
         Files.writeString(directory.resolve("script"), "(" + WORKER + " &); touch left; exec sleep 20");
 
         int code = run("exec " + starter + " sh script", () -> {
-            Eventually.await("its start", () -> exists("ready") && exists("left"));
+            Await.until("its start", () -> exists("ready") && exists("left"));
             return "it has expired";
         });
 
@@ -87,7 +87,7 @@ class GuardedProgramTest {
         var worker = Thread.currentThread();
 
         int code = run("echo $$ > shell; " + WORKER + " & wait", () -> {
-            Eventually.await("its start", () -> exists("ready"));
+            Await.until("its start", () -> exists("ready"));
             endShell();
             worker.interrupt();
             return never();
@@ -104,9 +104,9 @@ class GuardedProgramTest {
         var cleansUp = WORKER.replace("touch stopped", "trap - TERM; touch begun; sleep 0.5; touch stopped");
 
         run("trap 'exit 0' TERM; echo $$ > shell; " + cleansUp + " & echo $! > worker; wait", () -> {
-            Eventually.await("its start", () -> exists("ready") && directory.resolve("worker").toFile().length() > 0);
+            Await.until("its start", () -> exists("ready") && directory.resolve("worker").toFile().length() > 0);
             ProcessHandle.of(pid("worker")).orElseThrow().destroy();
-            Eventually.await("its clean-up", () -> exists("begun"));
+            Await.until("its clean-up", () -> exists("begun"));
             endShell();
             worker.interrupt();
             return never();
@@ -121,7 +121,7 @@ class GuardedProgramTest {
         var worker = Thread.currentThread();
 
         run("trap '(sleep 0.5; touch stopped) & exit' TERM; touch ready; while :; do sleep 0.05; done", () -> {
-            Eventually.await("its start", () -> exists("ready"));
+            Await.until("its start", () -> exists("ready"));
             worker.interrupt();
             return never();
         });
@@ -135,7 +135,7 @@ class GuardedProgramTest {
     void aDaemonWithASessionOfItsOwnIsLeftAlone() throws IOException {
         run("(setsid sh -c 'echo $$ > daemon; touch ready; exec sleep 20' > /dev/null 2>&1 &); touch left; sleep 20",
                 () -> {
-                    Eventually.await("its start", () -> exists("ready") && exists("left"));
+                    Await.until("its start", () -> exists("ready") && exists("left"));
                     return "it has expired";
                 });
 
@@ -146,7 +146,7 @@ class GuardedProgramTest {
     @EnabledOnOs(OS.LINUX)
     void whatAProgramStartsWithItsLastStepIsKilled() throws IOException {
         run("trap 'sleep 20 & echo $! > late; exit' TERM; touch ready; while :; do sleep 0.05; done", () -> {
-            Eventually.await("its start", () -> exists("ready"));
+            Await.until("its start", () -> exists("ready"));
             return "it has expired";
         });
 

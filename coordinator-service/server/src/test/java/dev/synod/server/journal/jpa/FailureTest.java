@@ -12,11 +12,11 @@ import dev.synod.paxos.Effect.Learned;
 import dev.synod.paxos.Effect.Persist;
 import dev.synod.paxos.Slot;
 import dev.synod.server.journal.storage.JournalFailedException;
+import dev.synod.testreport.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.AfterEach;
@@ -239,11 +239,7 @@ class FailureTest {
     }
 
     private static void await(BooleanSupplier condition) {
-        long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("within 20 s").isLessThan(end);
-            LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
-        }
+        Await.until("the condition", condition::getAsBoolean);
     }
 
     @Test

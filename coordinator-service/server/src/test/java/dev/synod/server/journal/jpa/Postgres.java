@@ -3,10 +3,10 @@ package dev.synod.server.journal.jpa;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import dev.synod.testreport.PgBouncer;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.Closeable;
+import dev.synod.testreport.Ports;
+import dev.synod.testreport.PostgresServer;
+import dev.synod.testreport.PostgresServer.Commits;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -16,10 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
-import org.testcontainers.DockerClientFactory;
-import org.testcontainers.postgresql.PostgreSQLContainer;
 
-/** A real PostgreSQL that ends with the JVM: in a container if an engine runs, else from a Maven package's binaries. */
+/** A database in a real PostgreSQL. */
 public final class Postgres {
 
     static {
@@ -33,13 +31,10 @@ public final class Postgres {
 
     private static final Postgres SHARED = start();
 
-    /** Where a server listens, and what ends it. */
-    private record Server(String host, int port, Closeable end) {}
-
-    private final Server server;
+    private final PostgresServer server;
     private final String path;
 
-    private Postgres(Server server, String path) {
+    private Postgres(PostgresServer server, String path) {
         this.server = server;
         this.path = path;
     }
@@ -51,52 +46,17 @@ public final class Postgres {
 
     /** One of a test's own, which it may harm. */
     public static Postgres start() {
-        return hasEngine() ? inContainer("fsync=on") : start(durable());
+        return new Postgres(PostgresServer.start(Commits.DURABLE), "/postgres");
     }
 
     /** One whose data stays in this directory, so that a test can change its files and start it again. */
     static Postgres startIn(Path data) {
-        return start(durable().setDataDirectory(data).setCleanDataDirectory(false));
-    }
-
-    /** The library trades durability for speed; here durability is the point. */
-    private static EmbeddedPostgres.Builder durable() {
-        return EmbeddedPostgres.builder()
-                .setServerConfig("fsync", "on")
-                .setServerConfig("synchronous_commit", "on")
-                .setServerConfig("full_page_writes", "on");
+        return new Postgres(PostgresServer.startIn(data, Ports.free(), Commits.DURABLE), "/postgres");
     }
 
     /** One that does not wait for its disk, though it says that it does. */
     static Postgres careless() {
-        return hasEngine()
-                ? inContainer("fsync=off")
-                : start(EmbeddedPostgres.builder().setServerConfig("synchronous_commit", "on"));
-    }
-
-    private static boolean hasEngine() {
-        return DockerClientFactory.instance().isDockerAvailable();
-    }
-
-    private static Postgres inContainer(String fsync) {
-        var container = new PostgreSQLContainer("postgres:17")
-                .withUsername("postgres")
-                .withPassword("postgres")
-                .withDatabaseName("postgres")
-                .withEnv("POSTGRES_HOST_AUTH_METHOD", "trust") // as the binaries
-                .withCommand("postgres", "-c", fsync, "-c", "max_connections=300");
-        container.start();
-        return new Postgres(
-                new Server(container.getHost(), container.getFirstMappedPort(), container::stop), "/postgres");
-    }
-
-    private static Postgres start(EmbeddedPostgres.Builder builder) {
-        try {
-            var started = builder.start();
-            return new Postgres(new Server("127.0.0.1", started.getPort(), started), "/postgres");
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        return new Postgres(PostgresServer.start(Commits.CARELESS), "/postgres");
     }
 
     public DatabaseSettings settings() {
@@ -163,11 +123,7 @@ public final class Postgres {
 
     /** Ends the server; what is committed is on disk. */
     public void stop() {
-        try {
-            server.end().close();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        server.close();
     }
 
     /** A new database behind a pooler. */
