@@ -16,6 +16,7 @@
   <properties>
     <java.version>21</java.version>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <module.name>dev.synod.embedded</module.name>
   </properties>
 
   <dependencies>

@@ -17,6 +17,7 @@
     <!-- The engine needs 21, and the extension says so. With 21 here, the compiler would, in words of its own. -->
     <java.version>17</java.version>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <module.name>dev.synod.test</module.name>
   </properties>
 
   <dependencies>

@@ -16,6 +16,7 @@
   <properties>
     <java.version>17</java.version>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <module.name>dev.synod.api</module.name>
   </properties>
 
   <dependencies>

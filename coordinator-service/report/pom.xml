@@ -44,6 +44,27 @@
       <type>pom</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-house</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-spring-boot-starter-database</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-kotlin-tests</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -69,7 +90,7 @@
                 <argument>dev.synod.testreport.BuildReport</argument>
                 <argument>${project.basedir}/../..</argument>
                 <argument>${maven.build.timestamp}</argument>
-                <argument>${tests.groups}</argument>
+                <argument>${tests.build}</argument>
               </arguments>
             </configuration>
           </execution>

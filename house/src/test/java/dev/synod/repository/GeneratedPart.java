@@ -15,7 +15,7 @@ import java.nio.file.Path;
  */
 record GeneratedPart(String document, String name) {
 
-    private static final String REMEDY = "mvn test -pl house -am -Dtest=GeneratedDocumentsTest"
+    private static final String REMEDY = "mvn test -pl house -am -Dtest=GeneratedDocumentsTest,PublicApiTest"
             + " -Dsurefire.failIfNoSpecifiedTests=false -Dsynod.write=true";
 
     void mustBe(String expected) throws IOException {

@@ -32,6 +32,11 @@ final class Javadoc {
                 .findFirst();
     }
 
+    /** Whether the tag {@code hidden} keeps the declaration out of the published Javadoc. */
+    static boolean isHidden(Source source, Tree declared) {
+        return comment(source, declared).contains("@hidden");
+    }
+
     private static String comment(Source source, Tree declared) {
         int start = (int) source.positions().getStartPosition(source.tree(), declared);
         var before = source.text().substring(0, start).stripTrailing();

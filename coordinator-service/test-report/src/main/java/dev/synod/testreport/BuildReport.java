@@ -8,10 +8,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
- * Prints the slowest test classes of a build. Fails the build if a class of the default build takes more than 60 s and
- * more than a twentieth of all tests' CPU time, is not tagged {@code long}, and has no {@link Slow}.
+ * Prints the slowest test classes and modules of a build. Fails the build if its tests have left a process behind, or
+ * if a class or a module takes too large a share of the default build. Classes with a test that is tagged {@code long}
+ * do not count, and a class with {@link Slow} counts only for its module.
  */
 public final class BuildReport {
 
@@ -23,38 +26,67 @@ public final class BuildReport {
     /** On a slow machine, all classes take longer. There the limit is the CPU time of all, divided by this. */
     private static final long SHARES = 20;
 
+    /** The largest share of a module in the CPU time of the default build. */
+    private static final long MODULE_PERCENT = 40;
+
+    /** A build of a few tests says nothing about shares. */
+    private static final long MODULE_MILLIS = 240_000;
+
     private BuildReport() {}
 
     /**
      * Reads the files that {@link ClassReporter} wrote in each module.
      *
-     * @param arguments the project's folder; the start of the build, because older files are ignored; the tag of the
-     *     tests that ran, or nothing for the default build
+     * @param arguments the project's folder; the start of the build, because older files are ignored; the value of
+     *     {@link LeftProcesses#VARIABLE}
      */
     public static void main(String[] arguments) throws IOException {
-        var project = Path.of(arguments[0]);
-        var all = times(project, Instant.parse(arguments[1]).toEpochMilli());
-        boolean byDefault = arguments.length < 3 || arguments[2].isBlank();
-        if (all.isEmpty()) {
+        var project = Path.of(arguments[0]).normalize();
+        var modules = times(project, Instant.parse(arguments[1]).toEpochMilli());
+        if (modules.isEmpty()) {
             return; // built with -DskipTests
         }
-        all.sort(Comparator.comparingLong(ClassTimes::wallMillis).reversed());
+        print(modules, LongTests.in(project));
+        var faults = new ArrayList<String>();
+        modules.replaceAll((module, classes) -> classes.stream().filter(one -> !one.isLong()).toList());
+        var all = modules.values().stream().flatMap(List::stream).toList();
+        tooSlow(all).forEach(one -> faults.add(one.name() + " takes more than " + limitMillis(all) / 1000
+                + " s. Tag it \"long\", or give the reason with @Slow."));
+        tooLarge(modules).forEach(module -> faults.add("The tests of " + module + " take more than " + MODULE_PERCENT
+                + " % of the default build. Tag its slowest ones \"long\"."));
+        for (var process : LeftProcesses.of(arguments[2])) {
+            faults.add("A test has left this process behind: " + process.info().commandLine().orElse("" + process));
+            process.destroyForcibly();
+        }
+        faults.forEach(System.out::println);
+        System.exit(faults.isEmpty() ? 0 : 1);
+    }
+
+    private static void print(Map<String, List<ClassTimes>> modules, LongTests tagged) {
+        var all = modules.values().stream()
+                .flatMap(List::stream)
+                .sorted(Comparator.comparingLong(ClassTimes::wallMillis).reversed())
+                .toList();
         System.out.println("\nThe slowest of " + all.size() + " test classes:");
         all.stream().limit(SHOWN).map(ClassTimes::line).forEach(System.out::println);
-        if (byDefault) {
-            var left = LongTests.in(project);
-            System.out.println(left.methods() + " tests of " + left.classes().size()
-                    + " classes run only with: mvn verify -Plong");
+        System.out.println("\nAll classes took " + cpuMillis(all) / 1000 + " s of CPU time:");
+        modules.forEach((module, classes) -> System.out.printf("%6d s  %s%n", cpuMillis(classes) / 1000, module));
+        if (all.stream().noneMatch(ClassTimes::isLong)) {
+            System.out.println(tagged.methods() + " tests of " + tagged.classes().size()
+                    + " classes run only with: mvn verify -Dlong=all");
         }
         int failed = all.stream().mapToInt(ClassTimes::failed).sum();
-        System.out.println("All classes took " + cpuMillis(all) / 1000 + " s of CPU time");
         System.out.println("\n" + (all.stream().mapToInt(ClassTimes::tests).sum() - failed) + " passed, " + failed
                 + " failed" + skipped(all));
-        if (byDefault && !tooSlow(all).isEmpty()) {
-            tooSlow(all).forEach(one -> System.out.println(one.name() + " takes more than "
-                    + limitMillis(all) / 1000 + " s. Tag it \"long\", or give the reason with @Slow."));
-            System.exit(1);
-        }
+    }
+
+    static List<String> tooLarge(Map<String, List<ClassTimes>> modules) {
+        long total = modules.values().stream().mapToLong(BuildReport::cpuMillis).sum();
+        return modules.entrySet().stream()
+                .filter(module -> !module.getKey().equals("spec")) // it searches each model that has changed
+                .filter(module -> cpuMillis(module.getValue()) > Math.max(MODULE_MILLIS, total * MODULE_PERCENT / 100))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** Names the classes with skipped tests; empty if there are none. */
@@ -79,20 +111,21 @@ public final class BuildReport {
         return all.stream().mapToLong(ClassTimes::cpuMillis).sum();
     }
 
-    private static List<ClassTimes> times(Path project, long since) throws IOException {
-        var all = new ArrayList<ClassTimes>();
+    private static Map<String, List<ClassTimes>> times(Path project, long since) throws IOException {
+        var all = new TreeMap<String, List<ClassTimes>>();
         try (var files = Files.find(project, 6, (file, is) -> is.isRegularFile()
                 && file.getParent().endsWith(ClassTimes.FOLDER)
                 && is.lastModifiedTime().toMillis() >= since)) {
             for (var file : files.sorted().toList()) {
-                all.addAll(ClassTimes.read(file));
+                var module = project.relativize(file).toString().replaceFirst("/target/.*", "");
+                all.computeIfAbsent(module, first -> new ArrayList<>()).addAll(ClassTimes.read(file));
             }
         }
         return all;
     }
 
     /**
-     * The tests that run only with {@code mvn verify -Plong}, found by the tag in their sources.
+     * The tests that run only with {@code mvn verify -Dlong=all}, found by the tag in their sources.
      *
      * @param classes simple names of the classes that have such tests, sorted
      * @param methods how many test methods they have

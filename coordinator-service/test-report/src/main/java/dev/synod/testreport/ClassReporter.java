@@ -30,6 +30,7 @@ public final class ClassReporter implements TestExecutionListener {
         private double cpuMillis;
         private int tests;
         private int failed;
+        private boolean isLong;
         private final List<String> skipped = new ArrayList<>();
     }
 
@@ -67,6 +68,7 @@ public final class ClassReporter implements TestExecutionListener {
         if (current.isEmpty()) {
             return;
         }
+        current.get().isLong |= identifier.getTags().contains(LongTestFilter.LONG);
         if (result.getStatus() == TestExecutionResult.Status.ABORTED) {
             current.get().skipped.add(why(result));
         } else if (identifier.isTest()) {
@@ -85,7 +87,7 @@ public final class ClassReporter implements TestExecutionListener {
 
     private void end(TestIdentifier identifier, String name, Running done) {
         long wallMillis = (System.nanoTime() - done.began) / 1_000_000;
-        var reason = identifier
+        var reason = done.isLong ? ClassTimes.LONG : identifier
                 .getSource()
                 .filter(ClassSource.class::isInstance)
                 .map(source -> ((ClassSource) source).getJavaClass().getAnnotation(Slow.class))

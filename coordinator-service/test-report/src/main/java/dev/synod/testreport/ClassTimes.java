@@ -16,14 +16,21 @@ import java.util.Locale;
  * @param wallMillis from its start to its end
  * @param cpuMillis CPU time of the JVM and of the processes that it started, divided equally between classes that ran
  *     at the same time
- * @param reason the value of {@link Slow}; empty if the class does not have it
+ * @param reason why it may be slow: {@link #LONG}, or the value of {@link Slow}; otherwise empty
  */
 record ClassTimes(String name, int tests, int failed, int skipped, long wallMillis, long cpuMillis, String reason) {
 
     /** The folder in each module where the times are written for {@link BuildReport}. */
     static final Path FOLDER = Path.of("target", "test-times");
 
+    /** The reason of a class of which a test with the tag {@code long} has run. */
+    static final String LONG = "long";
+
     private static final String SEPARATOR = "\t";
+
+    boolean isLong() {
+        return reason.equals(LONG);
+    }
 
     /** Returns the line that is printed. */
     String line() {

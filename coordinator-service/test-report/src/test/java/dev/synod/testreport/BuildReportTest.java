@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,6 +38,31 @@ class BuildReportTest {
         all.add(slow);
 
         assertThat(BuildReport.tooSlow(all)).containsExactly(slow);
+    }
+
+    @Test
+    void aModuleIsTooLargeIfItTakesMostOfAWholeBuild() {
+        var large = List.of(new ClassTimes("Large", 1, 0, 0, 0, 500_000, ""));
+        var usual = List.of(new ClassTimes("Usual", 1, 0, 0, 0, 200_000, ""));
+
+        assertThat(BuildReport.tooLarge(Map.of("a", large, "b", usual, "c", usual))).containsExactly("a");
+        assertThat(BuildReport.tooLarge(Map.of("a", large, "b", large, "c", large))).isEmpty();
+        assertThat(BuildReport.tooLarge(Map.of("b", usual))).isEmpty();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void findsAProcessOfTheBuildWhoseParentHasEnded(@TempDir Path build) throws IOException {
+        var parent = new ProcessBuilder("sh", "-c", "tail -f /dev/null >/dev/null 2>&1 &");
+        parent.environment().put(LeftProcesses.VARIABLE, build.toString());
+        parent.start().onExit().join();
+
+        Await.until("the child", () -> LeftProcesses.of(build.toString()).stream()
+                .anyMatch(child -> child.info().command().orElse("").endsWith("tail")));
+        assertThat(LeftProcesses.of(build + "-other")).isEmpty();
+
+        LeftProcesses.of(build.toString()).forEach(ProcessHandle::destroyForcibly);
+        Await.until("its end", () -> LeftProcesses.of(build.toString()).isEmpty());
     }
 
     @Test

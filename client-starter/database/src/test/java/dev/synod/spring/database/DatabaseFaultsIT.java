@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 
 /** Never two holders by token, no lost update or event, and no firing twice, while processes die and pause. */
 @Tag("long")
+@Tag("headline")
 class DatabaseFaultsIT {
 
     @Test

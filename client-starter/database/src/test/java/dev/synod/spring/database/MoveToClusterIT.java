@@ -29,6 +29,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Two instances go on working while the commands of the manual move them from their database to three nodes. */
 @Tag("long")
+@Tag("headline")
 @Timeout(600)
 class MoveToClusterIT {
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Are two processes ever at work on a long job, under the three annotations or ShedLock? The TTL is 5 s. */
 @Tag("long")
+@Tag("headline")
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(600)
 class LongJobsIT {

@@ -37,6 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
  * and behind its cause? {@code -Doutbox.transactions} sets the size, and {@code -Doutbox.seed} the order of the faults.
  */
 @Tag("long")
+@Tag("headline")
 @Timeout(1_800)
 class OutboxFaultsIT {
 

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Twenty clients credit one account at three instances. One of them is stopped under the lock, beyond its TTL. */
 @Tag("long")
+@Tag("headline")
 @Timeout(600)
 class ConfirmedCreditsIT {
 

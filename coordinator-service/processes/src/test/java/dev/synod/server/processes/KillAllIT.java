@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** What was acknowledged is there, though every process was killed at once, five times, while clients wrote. */
 @Tag("long")
+@Tag("headline")
 class KillAllIT {
 
     private static final int ROUNDS = 5;
