@@ -31,11 +31,12 @@ record SearchInput(Path root) {
     private static final String TLC = hex(sha256(), bytes(Tlc.jar()));
 
     private static final Pattern COMMENT = Pattern.compile("\\\\\\*.*|(?s:\\(\\*.*?\\*\\))");
+    private static final Pattern COMMENT_LINE = Pattern.compile("(?m)^\\(\\*(?:(?!\\(\\*|\\*\\)).)*\\*\\)\n");
     private static final Pattern MODULES = Pattern.compile("\\b(?:EXTENDS|INSTANCE)\\s+(\\w+(?:\\s*,\\s*\\w+)*)");
 
     /**
      * A hash of all that decides what a search finds, and of what it found: who alters the figures alone is noticed
-     * too. It takes the files' bytes but for their line ends, so a comment counts as a change.
+     * too. Line ends do not count, nor do lines that are one whole comment.
      */
     String hash(Expectation row, String found) {
         var digest = sha256();
@@ -45,7 +46,7 @@ record SearchInput(Path root) {
         add(digest, row.module());
         modules(row.module()).forEach((name, text) -> {
             add(digest, name);
-            add(digest, text);
+            add(digest, COMMENT_LINE.matcher(text).replaceAll(""));
         });
         return hex(digest, found.getBytes(UTF_8)).substring(0, DIGITS);
     }

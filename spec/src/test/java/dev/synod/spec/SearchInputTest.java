@@ -64,6 +64,18 @@ class SearchInputTest {
     }
 
     @Test
+    void aLineOfProseDoesNotCountButADefinitionBetweenCommentsDoes() throws IOException {
+        var input = copied();
+        var before = input.hash(MUTANT, "");
+        var file = input.root().resolve("Paxos.tla");
+        Files.writeString(file, "(* prose *)\n", StandardOpenOption.APPEND);
+        assertThat(input.hash(MUTANT, "")).isEqualTo(before);
+
+        Files.writeString(file, "(* prose *) Law == TRUE (* prose *)\n", StandardOpenOption.APPEND);
+        assertThat(input.hash(MUTANT, "")).isNotEqualTo(before);
+    }
+
+    @Test
     void modulesAreFoundHoweverTheyAreNamed() throws IOException {
         Files.createDirectories(copies.resolve("models"));
         Files.writeString(copies.resolve("models/Top.tla"), """
