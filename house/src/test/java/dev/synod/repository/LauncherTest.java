@@ -122,7 +122,7 @@ class LauncherTest {
         var jdk = Map.of("JAVA_HOME", jdkThatOnlyPrintsItsArguments());
 
         assertThat(synod(jdk, "completion", "bash").said())
-                .endsWith(" completion --launcher-verbs=simulate,image,install,build,version bash\n");
+                .endsWith(" completion --launcher-verbs=demo,simulate,image,install,build,version bash\n");
 
         Files.createFile(Files.createDirectories(checkout.resolve("server")).resolve("synod-server-0.3.0.jar"));
         Files.writeString(checkout.resolve("server/options"), "-jar \"" + checkout.resolve("server/synod.jar") + "\"");

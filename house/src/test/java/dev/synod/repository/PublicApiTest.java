@@ -80,13 +80,13 @@ class PublicApiTest {
         for (var page : REPOSITORY.files().stream().map(Path::toString).toList()) {
             if (page.matches("README\\.md|docs/.*\\.md") && !NO_MANUAL.matcher(page).matches()) {
                 CODE.matcher(REPOSITORY.text(Path.of(page)).orElseThrow()).results()
-                        .forEach(found -> code.append(found.group()));
+                        .forEach(found -> code.append(found.group()).append(' '));
             }
         }
         var named = types(code.toString());
         var byName = sources.stream().collect(Collectors.groupingBy(PublicApiTest::name));
 
-        assertThat(named).contains("CurrentLease", "FenceGuard");
+        assertThat(named).contains("CurrentLease", "DistributedLock");
         assertThat(named.stream().filter(byName::containsKey))
                 .as("types that the manual names, and that are internal or hidden")
                 .filteredOn(name -> byName.getOrDefault(name, List.of()).stream().allMatch(PublicApiTest::isHidden))

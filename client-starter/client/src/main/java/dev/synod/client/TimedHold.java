@@ -1,7 +1,8 @@
 package dev.synod.client;
 
 /**
- * The end time of a lock that was acquired with {@link LockOptions#keptFor}. Times are those of {@link System#nanoTime}.
+ * The end time of a lock that was acquired with {@link LockOptions#keptFor}. Times are those of {@link
+ * System#nanoTime}.
  */
 public interface TimedHold {
 

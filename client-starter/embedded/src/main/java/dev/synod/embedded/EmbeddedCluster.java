@@ -48,7 +48,11 @@ public final class EmbeddedCluster implements AutoCloseable {
         return new EmbeddedCluster(Drive.Running.alone());
     }
 
-    /** Starts a cluster that uses a test's clock. Whatever takes time happens when the test advances the clock. */
+    /**
+     * Starts a cluster that uses a test's clock. Whatever takes time happens when the test advances the clock.
+     *
+     * @hidden
+     */
     public static EmbeddedCluster on(VirtualTimers timers) {
         return new EmbeddedCluster(new Drive.Stepped(timers));
     }
@@ -58,7 +62,11 @@ public final class EmbeddedCluster implements AutoCloseable {
         return new EmbeddedSynodClient(new ClusterConnection(drive, closed, waiting), Repetition.NONE);
     }
 
-    /** Number of threads that wait in a request for a change. */
+    /**
+     * Number of threads that wait in a request for a change.
+     *
+     * @hidden
+     */
     public int waiting() {
         return waiting.get();
     }

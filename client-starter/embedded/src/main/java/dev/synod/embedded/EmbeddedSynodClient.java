@@ -92,7 +92,11 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.json.JsonFactory;
 
-/** Sends requests to the engine in this process, without HTTP: to an {@link EmbeddedCluster}, or to any other. */
+/**
+ * Sends requests to the engine in this process, without HTTP: to an {@link EmbeddedCluster}, or to any other.
+ *
+ * @hidden
+ */
 public final class EmbeddedSynodClient implements SynodClient {
 
     /** How long requests are repeated. {@code RestSynodClient} has the same times, and says why. */

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * <p>An idle day has 25,000 keep-alives and 86,400 heartbeats. So after the first minute of an advance, while all
  * sessions are well, the time jumps to the next task or expiry. The clock of their upkeep stands still meanwhile, and
  * the cluster counts them as renewed.
+ *
+ * @hidden
  */
 public final class VirtualTimers implements Timers {
 

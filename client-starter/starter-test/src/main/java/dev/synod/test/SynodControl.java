@@ -92,7 +92,11 @@ public final class SynodControl implements AutoCloseable {
         return mine;
     }
 
-    /** The monotonic clock of the process under test. */
+    /**
+     * The monotonic clock of the process under test.
+     *
+     * @hidden
+     */
     public Timers timers() {
         return timers;
     }

@@ -16,39 +16,39 @@ import org.testcontainers.containers.wait.strategy.Wait;
  */
 public record PostgresServer(String host, int port, Closeable end) implements AutoCloseable {
 
-    /** What a commit waits for. */
-    public enum Commits {
+    /** What the end of a transaction waits for. */
+    public enum Durability {
         /** The disk, as by default. */
-        DURABLE("on", "on"),
+        FULL("on", "on"),
         /** Nothing, although the session's settings say that it does. */
         CARELESS("off", "on"),
         /** Nothing. */
-        QUICK("off", "off");
+        NONE("off", "off");
 
         private final String fsync;
         private final String synchronous;
 
-        Commits(String fsync, String synchronous) {
+        Durability(String fsync, String synchronous) {
             this.fsync = fsync;
             this.synchronous = synchronous;
         }
     }
 
     /** An empty one. */
-    public static PostgresServer start(Commits commits) {
-        return Container.hasEngine() ? Container.start(commits) : start(binaries(commits));
+    public static PostgresServer start(Durability durability) {
+        return Container.hasEngine() ? Container.start(durability) : start(binaries(durability));
     }
 
     /** One from the binaries, whose files stay in this directory, so that a test can start it again. */
-    public static PostgresServer startIn(Path directory, int port, Commits commits) {
-        return start(binaries(commits).setPort(port).setDataDirectory(directory).setCleanDataDirectory(false));
+    public static PostgresServer startIn(Path directory, int port, Durability durability) {
+        return start(binaries(durability).setPort(port).setDataDirectory(directory).setCleanDataDirectory(false));
     }
 
-    private static EmbeddedPostgres.Builder binaries(Commits commits) {
+    private static EmbeddedPostgres.Builder binaries(Durability durability) {
         return EmbeddedPostgres.builder()
                 .setPGStartupWait(Duration.ofMinutes(1))
-                .setServerConfig("fsync", commits.fsync)
-                .setServerConfig("synchronous_commit", commits.synchronous)
+                .setServerConfig("fsync", durability.fsync)
+                .setServerConfig("synchronous_commit", durability.synchronous)
                 .setServerConfig("unix_socket_directories", "");
     }
 
@@ -82,10 +82,10 @@ public record PostgresServer(String host, int port, Closeable end) implements Au
             return DockerClientFactory.instance().isDockerAvailable();
         }
 
-        static PostgresServer start(Commits commits) {
+        static PostgresServer start(Durability durability) {
             var container = new GenericContainer<>("postgres:17")
                     .withEnv("POSTGRES_HOST_AUTH_METHOD", "trust")
-                    .withCommand("postgres", "-c", "fsync=" + commits.fsync, "-c", "max_connections=300")
+                    .withCommand("postgres", "-c", "fsync=" + durability.fsync, "-c", "max_connections=300")
                     .withExposedPorts(5432)
                     .waitingFor(Wait.forLogMessage(".*ready to accept connections.*", 2)); // first while it is set up
             container.start();

@@ -57,7 +57,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Sends requests to Synod's REST API: to the coordinators of one cluster, or to a sidecar. */
+/**
+ * Sends requests to Synod's REST API: to the coordinators of one cluster, or to a sidecar.
+ *
+ * @hidden
+ */
 public final class RestSynodClient implements SynodClient, AutoCloseable {
 
     private static final Duration OPENING = Duration.ofSeconds(2);

@@ -72,7 +72,8 @@ final class LogMember extends PhasedLifecycle implements DatabaseMode, ReplicaLi
             requireState(started.replica());
             suspendUnlessRunning();
         }
-        var here = EmbeddedSynodClient.over(started.replica(), () -> switch (started.replica().logStatus().condition()) {
+        var replica = started.replica();
+        var here = EmbeddedSynodClient.over(replica, () -> switch (replica.logStatus().condition()) {
             case LOADING, SERVING, UNREACHABLE, DAMAGED -> false;
             case OUTDATED, SEALED, STOPPED -> true;
         });

@@ -2,7 +2,7 @@ package dev.synod.spring.database;
 
 import dev.synod.testreport.Ports;
 import dev.synod.testreport.PostgresServer;
-import dev.synod.testreport.PostgresServer.Commits;
+import dev.synod.testreport.PostgresServer.Durability;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ final class OwnPostgres implements AutoCloseable {
 
     /** Commits wait for the disk, as they do by default. */
     OwnPostgres start() throws IOException {
-        server = PostgresServer.startIn(directory, port, Commits.DURABLE);
+        server = PostgresServer.startIn(directory, port, Durability.FULL);
         return this;
     }
 

@@ -4,7 +4,7 @@ import dev.synod.sample.rolling.WebProcess.Program;
 import dev.synod.testreport.Packaged;
 import dev.synod.testreport.Ports;
 import dev.synod.testreport.PostgresServer;
-import dev.synod.testreport.PostgresServer.Commits;
+import dev.synod.testreport.PostgresServer.Durability;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ final class Shops implements AutoCloseable {
     /** As above, with other programs than those of this build. */
     Shops(String name, Duration ttl, int nodes, Program server, Program sample) {
         directory = emptied(HERE.resolve("rolling").resolve(name));
-        postgres = PostgresServer.startIn(directory.resolve("postgres"), Ports.free(), Commits.QUICK);
+        postgres = PostgresServer.startIn(directory.resolve("postgres"), Ports.free(), Durability.NONE);
         try {
             startCoordinators(server, nodes);
             startInstances(sample, ttl);

@@ -71,12 +71,18 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
      * Lock names are the prefix and ShedLock's name. Unlike the starter's provider, this one has no namespace, and
      * shares them with all applications that have the same prefix. A shutdown waits for the jobs only if this provider
      * is a bean. To wrap one, use {@link SynodLockProviderSupplier}.
+     *
+     * @hidden
      */
     public SynodLockProvider(Locks locks, Timers timers, Executor executor, String prefix) {
         this(locks, timers, executor, prefix, Lifetime.OF_ITS_TIMES);
     }
 
-    /** The same with locks that may also end with the session. */
+    /**
+     * The same with locks that may also end with the session.
+     *
+     * @hidden
+     */
     public SynodLockProvider(Locks locks, Timers timers, Executor executor, String prefix, Lifetime lifetime) {
         this(locks, timers, executor, new ShedLockNames(prefix, Optional.empty()), lifetime);
     }

@@ -24,7 +24,11 @@ public final class ThreadLocks implements OwnedLock {
     private final Locks locks;
     private final LimitedHold.Timing timing;
 
-    /** Creates the locks. The timers end locks at their time to live, and the executor releases them. */
+    /**
+     * Creates the locks. The timers end locks at their time to live, and the executor releases them.
+     *
+     * @hidden
+     */
     public ThreadLocks(Locks locks, Timers timers, Executor executor) {
         this.locks = locks;
         timing = new LimitedHold.Timing(timers, executor);

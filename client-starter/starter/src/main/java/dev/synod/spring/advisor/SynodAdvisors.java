@@ -66,6 +66,11 @@ public final class SynodAdvisors {
     private final Runner runner;
     private final Map<Class<? extends Annotation>, GuardInterceptor> interceptors;
 
+    /**
+     * For other packages of Synod.
+     *
+     * @hidden
+     */
     public SynodAdvisors(Ports ports, AnnotationTexts texts) {
         locks = SingletonSupplier.of(() -> TransactionalLocks.of(ports.locks().get()));
         registry = new ElectionRegistry(ports.elections());
@@ -101,6 +106,7 @@ public final class SynodAdvisors {
      * @param clock tells when a firing is due
      * @param threads for work that waits for Synod without a calling thread
      * @param newThreads for the calls of scheduled methods
+     * @hidden
      */
     public record Ports(
             Supplier<Elections> elections,
@@ -114,74 +120,146 @@ public final class SynodAdvisors {
             Executor threads,
             Executor newThreads) {}
 
+    /**
+     * For other packages of Synod.
+     *
+     * @hidden
+     */
     public DefaultPointcutAdvisor leaderOnly() {
         return advisor(LeaderOnly.class, ORDER);
     }
 
-    /** In the place of {@code @LeaderOnly}: no method has both. */
+    /**
+     * In the place of {@code @LeaderOnly}: no method has both.
+     *
+     * @hidden
+     */
     public DefaultPointcutAdvisor partitioned() {
         return advisor(Partitioned.class, ORDER);
     }
 
+    /**
+     * For other packages of Synod.
+     *
+     * @hidden
+     */
     public DefaultPointcutAdvisor oncePerCluster() {
         return advisor(OncePerCluster.class, ORDER + 1);
     }
 
+    /**
+     * For other packages of Synod.
+     *
+     * @hidden
+     */
     public DefaultPointcutAdvisor distributedLock() {
         return advisor(DistributedLock.class, ORDER + 2);
     }
 
+    /**
+     * For other packages of Synod.
+     *
+     * @hidden
+     */
     public DefaultPointcutAdvisor concurrencyLimit() {
         return advisor(ClusterConcurrencyLimit.class, ORDER + 3);
     }
 
-    /** At the same order as the transaction's advisor: define it after that one, so that it is inside. */
+    /**
+     * At the same order as the transaction's advisor: define it after that one, so that it is inside.
+     *
+     * @hidden
+     */
     public DefaultPointcutAdvisor causalEvent() {
         return advisor(CausalEvent.class, Ordered.LOWEST_PRECEDENCE);
     }
 
+    /**
+     * For other packages of Synod.
+     *
+     * @hidden
+     */
     public ElectionRegistry elections() {
         return registry;
     }
 
+    /**
+     * For other packages of Synod.
+     *
+     * @hidden
+     */
     public PartitionRegistry partitions() {
         return partitions;
     }
 
-    /** The locks of annotated calls. Locks taken through them are kept and shared as those of the calls. */
+    /**
+     * The locks of annotated calls. Locks taken through them are kept and shared as those of the calls.
+     *
+     * @hidden
+     */
     public TransactionalLocks locks() {
         return locks.get();
     }
 
-    /** Waits for running calls under locks and for scheduled runs. Returns whether they ended in time. */
+    /**
+     * Waits for running calls under locks and for scheduled runs. Returns whether they ended in time.
+     *
+     * @hidden
+     */
     public boolean awaitCalls(Duration patience) {
         return running.awaitEnd(patience);
     }
 
-    /** Stops the running calls under locks that have asked for it by {@code whenLost}. */
+    /**
+     * Stops the running calls under locks that have asked for it by {@code whenLost}.
+     *
+     * @hidden
+     */
     public void interruptCalls() {
         running.interrupt();
     }
 
-    /** The names of the jobs with {@code @OncePerCluster}. */
+    /**
+     * The names of the jobs with {@code @OncePerCluster}.
+     *
+     * @hidden
+     */
     public Set<String> jobNames() {
         return jobs.names();
     }
 
-    /** The names of the jobs in which leaders record the firings of their other cron methods. */
+    /**
+     * The names of the jobs in which leaders record the firings of their other cron methods.
+     *
+     * @hidden
+     */
     public List<String> leaderJobNames() {
         return leaderJobs.ownNames();
     }
 
+    /**
+     * For other packages of Synod.
+     *
+     * @hidden
+     */
     public OncePerClusterGuardFactory jobs() {
         return jobs;
     }
 
+    /**
+     * For other packages of Synod.
+     *
+     * @hidden
+     */
     public Runner runner() {
         return runner;
     }
 
-    /** Gives the runner the method of a bean that is ready, if it has to call or watch it. */
+    /**
+     * Gives the runner the method of a bean that is ready, if it has to call or watch it.
+     *
+     * @hidden
+     */
     public void calledOn(Method method, Object bean, Class<?> target, Set<Class<? extends Annotation>> annotations) {
         if (annotations.contains(LeaderOnly.class) && leaderJobs.hasWork(method)) {
             runner.calledOn(leaderJobs.work(method, bean, target), bean);
@@ -192,6 +270,11 @@ public final class SynodAdvisors {
         }
     }
 
+    /**
+     * For other packages of Synod.
+     *
+     * @hidden
+     */
     public List<Class<? extends Annotation>> annotations() {
         return List.of(
                 LeaderOnly.class,
@@ -203,7 +286,11 @@ public final class SynodAdvisors {
                 Fenced.class);
     }
 
-    /** Reads the annotation of a method now, so that errors are found at start-up. */
+    /**
+     * Reads the annotation of a method now, so that errors are found at start-up.
+     *
+     * @hidden
+     */
     public void prepare(Class<? extends Annotation> annotation, Method method, Class<?> target) {
         var interceptor = interceptors.get(annotation);
         if (interceptor != null) {

@@ -1,8 +1,8 @@
 /**
  * Puts the annotations around a method in their order, as advisors of Spring.
  *
- * <p>Door: {@link SynodAdvisors}. Imports: {@code spring.aop}, {@code spring.lock}, {@code spring.leader},
- * {@code spring.job}, {@code spring.event}.
+ * <p>Door: {@link SynodAdvisors}. Imports: {@code internal.call}, {@code internal.lock}, {@code internal.leader},
+ * {@code internal.job}, {@code internal.event}.
  *
  * <p>Read first: {@link SynodAdvisors}.
  */

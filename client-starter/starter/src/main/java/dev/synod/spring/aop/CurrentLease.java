@@ -71,7 +71,7 @@ public final class CurrentLease {
     /** Runs {@code work} under a lease, as an annotation would. */
     public static <T extends @Nullable Object, E extends Exception> T with(Lease lease, LeasedWork<T, E> work)
             throws E {
-        var outer = ThreadLeases.enter(lease, true);
+        var outer = ThreadLeases.enter(lease);
         try {
             return work.call();
         } finally {

@@ -8,7 +8,11 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 
-/** The mode in which an application context runs. Not for applications. */
+/**
+ * The mode in which an application context runs. Not for applications.
+ *
+ * @hidden
+ */
 public final class ChosenMode {
 
     private static final String OF_STARTER = "synodConnectionDetails";

@@ -6,7 +6,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.util.ClassUtils;
 
-/** Starts a cluster in this JVM with synod-embedded, on which the starter does not depend. Not for applications. */
+/**
+ * Starts a cluster in this JVM with synod-embedded, on which the starter does not depend. Not for applications.
+ *
+ * @hidden
+ */
 public final class EmbeddedEngine {
 
     static final String CLUSTER = "dev.synod.embedded.EmbeddedCluster";

@@ -135,7 +135,11 @@ public record SynodProperties(
         return namespace;
     }
 
-    /** How this application names its jobs and elections. */
+    /**
+     * How this application names its jobs and elections.
+     *
+     * @hidden
+     */
     public Naming naming(Environment environment) {
         var application = environment.getProperty("spring.application.name", "").strip();
         return new Naming(

@@ -355,7 +355,11 @@ public final class FenceGuard {
         return new FenceGuard(database).dataSource.equals(dataSource);
     }
 
-    /** Its table. Not for applications. */
+    /**
+     * Its table. Not for applications.
+     *
+     * @hidden
+     */
     public Table table() {
         return table;
     }

@@ -25,6 +25,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 /**
  * Finds the guard for each fenced method: the one in the database of its transactions. An application with several
  * databases may have several {@link FenceGuard} beans.
+ *
+ * @hidden
  */
 public final class FenceGuards {
 

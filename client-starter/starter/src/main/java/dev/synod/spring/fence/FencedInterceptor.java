@@ -28,7 +28,11 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** Intercepts methods with {@link Fenced}: one interceptor is outside the transaction, one inside. */
+/**
+ * Intercepts methods with {@link Fenced}: one interceptor is outside the transaction, one inside.
+ *
+ * @hidden
+ */
 public sealed interface FencedInterceptor extends FencingAdvice {
 
     /** Updates the guard row before the transaction begins. If the call joins one, the inner interceptor does it. */

@@ -25,6 +25,8 @@ import org.slf4j.event.Level;
 /**
  * Removes the {@link OldRows} of the guards that this process uses, once an hour, from its start until it is closed.
  * It needs feature level 13, since release 0.2.0 does not know the floor.
+ *
+ * @hidden
  */
 public final class GuardRowSweeper implements AutoCloseable {
 

@@ -18,7 +18,11 @@ import org.springframework.aop.support.ComposablePointcut;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
-/** Gives the firings of transactional jobs without {@link Fenced} their {@link FiringRows}. */
+/**
+ * Gives the firings of transactional jobs without {@link Fenced} their {@link FiringRows}.
+ *
+ * @hidden
+ */
 public final class UnfencedFirings implements MethodInterceptor {
 
     private final FenceGuards guards;

@@ -9,7 +9,7 @@
  * that wait.
  *
  * <p>Door: {@link FenceGuard}, {@link FenceFilter}, {@link GuardRowSweeper}. Imports: {@code spring}, {@code
- * spring.aop}, {@code spring.jdbc}, {@code spring.transaction}, {@code client}, Spring's JDBC, JPA and web.
+ * spring.aop}, {@code internal.jdbc}, {@code internal.transaction}, {@code client}, Spring's JDBC, JPA and web.
  *
  * <p>Read first: {@link FenceGuard}, then {@link GuardRow}.
  */

@@ -24,7 +24,11 @@ public final class TableSchema {
         return named(name.strip(), name.strip());
     }
 
-    /** The schema with this name, which SQL writes in another way, such as with quotes. */
+    /**
+     * The schema with this name, which SQL writes in another way, such as with quotes.
+     *
+     * @hidden
+     */
     public static TableSchema named(String name, String inSql) {
         return new TableSchema(name, inSql + ".");
     }

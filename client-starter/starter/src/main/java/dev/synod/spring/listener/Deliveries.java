@@ -2,7 +2,11 @@ package dev.synod.spring.listener;
 
 import dev.synod.api.event.Event;
 
-/** Wraps each call of a listener's method. Define a bean of this type to intercept them all. */
+/**
+ * Wraps each call of a listener's method. Define a bean of this type to intercept them all.
+ *
+ * @hidden
+ */
 @FunctionalInterface
 public interface Deliveries {
 

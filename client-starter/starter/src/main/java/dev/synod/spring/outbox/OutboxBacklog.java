@@ -8,6 +8,7 @@ import java.util.Optional;
  *
  * @param age of the oldest event
  * @param failure why this instance could not send them at its last attempt
+ * @hidden
  */
 public record OutboxBacklog(String topic, long events, Duration age, Optional<String> failure) {
 

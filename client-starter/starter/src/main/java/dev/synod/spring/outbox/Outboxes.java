@@ -25,7 +25,11 @@ import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** The outboxes of an application, one for each of its databases. They do nothing until something uses events. */
+/**
+ * The outboxes of an application, one for each of its databases. They do nothing until something uses events.
+ *
+ * @hidden
+ */
 public final class Outboxes extends PhasedLifecycle implements OutboxPort {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventOutbox.class);

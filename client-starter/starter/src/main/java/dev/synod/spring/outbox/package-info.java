@@ -5,8 +5,8 @@
  * first. The cluster remembers the last number of each database. So nobody holds a lock, and anybody may send a batch
  * again. Spec: {@code Outbox.tla}.
  *
- * <p>Door: {@link EventOutbox}, {@link OutboxTable}. Imports: {@code spring.event}, {@code spring.transaction},
- * {@code spring.json}, {@code spring.jdbc}, {@code spring.jpa}, {@code spring.boot}, {@code client}, Spring's JDBC.
+ * <p>Door: {@link EventOutbox}, {@link OutboxTable}. Imports: {@code internal.event}, {@code internal.transaction},
+ * {@code spring.json}, {@code internal.jdbc}, {@code internal.jpa}, {@code spring.boot}, {@code client}, Spring's JDBC.
  *
  * <p>Read first: {@link OutboxTransaction}, {@link BatchReader}, then {@link TopicSender}.
  */

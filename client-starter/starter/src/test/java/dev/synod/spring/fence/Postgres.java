@@ -3,7 +3,7 @@ package dev.synod.spring.fence;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import dev.synod.testreport.PostgresServer;
-import dev.synod.testreport.PostgresServer.Commits;
+import dev.synod.testreport.PostgresServer.Durability;
 import javax.sql.DataSource;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -17,7 +17,7 @@ public final class Postgres {
         ((Logger) LoggerFactory.getLogger("io.zonky")).setLevel(Level.OFF);
     }
 
-    private static final PostgresServer SERVER = PostgresServer.start(Commits.QUICK);
+    private static final PostgresServer SERVER = PostgresServer.start(Durability.NONE);
 
     private Postgres() {}
 

@@ -6,7 +6,7 @@ import dev.synod.server.journal.jpa.Postgres;
 import dev.synod.testreport.Await;
 import dev.synod.testreport.Ports;
 import dev.synod.testreport.PostgresServer;
-import dev.synod.testreport.PostgresServer.Commits;
+import dev.synod.testreport.PostgresServer.Durability;
 import dev.synod.testreport.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -211,7 +211,7 @@ class ArchiveIT {
     }
 
     private PostgresServer database(int port) {
-        return PostgresServer.startIn(directory.resolve("data"), port, Commits.QUICK);
+        return PostgresServer.startIn(directory.resolve("data"), port, Durability.NONE);
     }
 
     private static long firstKept(InstanceProcess node) {

@@ -10,7 +10,7 @@ import dev.synod.service.EventFilter;
 import dev.synod.testreport.Await;
 import dev.synod.testreport.Ports;
 import dev.synod.testreport.PostgresServer;
-import dev.synod.testreport.PostgresServer.Commits;
+import dev.synod.testreport.PostgresServer.Durability;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -31,7 +31,7 @@ class LostDatabaseTest {
     Path directory;
 
     private PostgresServer server(int port) {
-        return PostgresServer.startIn(directory.resolve("data"), port, Commits.QUICK);
+        return PostgresServer.startIn(directory.resolve("data"), port, Durability.NONE);
     }
 
     @Test

@@ -134,8 +134,12 @@ public record LeaseInvocation(
 
     /** Makes the lease of this call the thread's. Pass the result to {@link ThreadLeases#leave}. */
     ThreadLeases.@Nullable Scope enter(Lease lease) {
-        boolean encloses = end().returned() != ReturnKind.PUBLISHER;
-        return source().isExclusive() ? ThreadLeases.enter(lease, encloses) : ThreadLeases.scope();
+        if (!source().isExclusive()) {
+            return ThreadLeases.scope();
+        }
+        return end().returned() == ReturnKind.PUBLISHER
+                ? ThreadLeases.enterForPublisher(lease)
+                : ThreadLeases.enter(lease);
     }
 
     /** What annotations further inside do with the call, if anybody wants to know. */

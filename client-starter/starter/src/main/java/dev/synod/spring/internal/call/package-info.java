@@ -2,7 +2,7 @@
  * Intercepts calls of annotated methods, and runs them under a lease, whatever they return.
  *
  * <p>Door: {@link GuardInterceptor}. Imports: {@code spring}, {@code client},
- * {@code spring.transaction}.
+ * {@code internal.transaction}.
  *
  * <p>Read first: {@link LeaseInvocation}, {@link LeaseSource}, {@link CallEnd}.
  */

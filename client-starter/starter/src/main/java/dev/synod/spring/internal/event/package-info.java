@@ -1,7 +1,8 @@
 /**
  * Publishes the result of a method as an event: {@code @CausalEvent}.
  *
- * <p>Door: {@link CausalEventGuardFactory}. Imports: {@code spring.aop}, {@code spring.transaction}, {@code client}.
+ * <p>Door: {@link CausalEventGuardFactory}. Imports: {@code internal.call}, {@code internal.transaction}, {@code
+ * client}.
  *
  * <p>Read first: {@link ResultPublisher}.
  */

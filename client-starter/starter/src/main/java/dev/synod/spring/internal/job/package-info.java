@@ -1,8 +1,8 @@
 /**
  * Runs each firing of a schedule once: {@code @OncePerCluster}, and the cron methods of a leader.
  *
- * <p>Door: {@link OncePerClusterGuardFactory}, {@link LeaderJobs}, {@link JobRunner}. Imports: {@code spring.aop},
- * {@code spring.schedule}, {@code spring.leader}, {@code client}.
+ * <p>Door: {@link OncePerClusterGuardFactory}, {@link LeaderJobs}, {@link JobRunner}. Imports: {@code internal.call},
+ * {@code internal.schedule}, {@code internal.leader}, {@code client}.
  *
  * <p>Read first: {@link ScheduledJob}, {@link WaitingFirings}.
  */

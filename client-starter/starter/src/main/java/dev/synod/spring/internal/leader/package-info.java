@@ -1,7 +1,7 @@
 /**
  * Stands for elections, and lets only the leader run a method or a bean: {@code @LeaderOnly}.
  *
- * <p>Door: {@link LeaderOnlyGuardFactory}, {@link ElectionRegistry}. Imports: {@code spring.aop}, {@code client}.
+ * <p>Door: {@link LeaderOnlyGuardFactory}, {@link ElectionRegistry}. Imports: {@code internal.call}, {@code client}.
  *
  * <p>Read first: {@link ElectionParticipation}.
  */

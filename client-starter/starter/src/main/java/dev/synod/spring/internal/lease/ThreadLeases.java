@@ -79,7 +79,16 @@ public final class ThreadLeases {
     }
 
     /** Sets the current lease. Pass the result, the leases before it, to {@link #leave}. */
-    public static @Nullable Scope enter(Lease lease, boolean encloses) {
+    public static @Nullable Scope enter(Lease lease) {
+        return enter(lease, true);
+    }
+
+    /** As {@link #enter(Lease)}, for a publisher's lease, which encloses no other. */
+    public static @Nullable Scope enterForPublisher(Lease lease) {
+        return enter(lease, false);
+    }
+
+    private static @Nullable Scope enter(Lease lease, boolean encloses) {
         var outer = CURRENT.get();
         CURRENT.set(new Scope(lease, encloses, outer));
         return outer;

@@ -2,7 +2,7 @@
  * Runs a call under a lock or a permit: {@code @DistributedLock} and {@code @ClusterConcurrencyLimit}.
  *
  * <p>Door: {@link DistributedLockGuardFactory}, {@link ClusterConcurrencyLimitGuardFactory}. Imports:
- * {@code spring.aop}, {@code spring.transaction}, {@code spring.jpa}, {@code client}.
+ * {@code internal.call}, {@code internal.transaction}, {@code internal.jpa}, {@code client}.
  *
  * <p>Read first: {@link LockSource}.
  */

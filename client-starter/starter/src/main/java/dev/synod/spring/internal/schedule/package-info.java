@@ -1,7 +1,7 @@
 /**
  * The one runner of scheduled work: it takes the triggers from Spring's scheduler, makes the calls, and ends hung ones.
  *
- * <p>Door: {@link Runner}, {@link ScheduledWork}. Imports: {@code spring.aop}, {@code spring.transaction},
+ * <p>Door: {@link Runner}, {@link ScheduledWork}. Imports: {@code internal.call}, {@code internal.transaction},
  * {@code client}.
  *
  * <p>Read first: {@link ScheduledWork}, {@link CallOrder}, {@link SupervisedCalls}.

@@ -5,7 +5,7 @@ import ch.qos.logback.classic.Logger;
 import dev.synod.testreport.PgBouncer;
 import dev.synod.testreport.Ports;
 import dev.synod.testreport.PostgresServer;
-import dev.synod.testreport.PostgresServer.Commits;
+import dev.synod.testreport.PostgresServer.Durability;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -46,17 +46,17 @@ public final class Postgres {
 
     /** One of a test's own, which it may harm. */
     public static Postgres start() {
-        return new Postgres(PostgresServer.start(Commits.DURABLE), "/postgres");
+        return new Postgres(PostgresServer.start(Durability.FULL), "/postgres");
     }
 
     /** One whose data stays in this directory, so that a test can change its files and start it again. */
     static Postgres startIn(Path data) {
-        return new Postgres(PostgresServer.startIn(data, Ports.free(), Commits.DURABLE), "/postgres");
+        return new Postgres(PostgresServer.startIn(data, Ports.free(), Durability.FULL), "/postgres");
     }
 
     /** One that does not wait for its disk, though it says that it does. */
     static Postgres careless() {
-        return new Postgres(PostgresServer.start(Commits.CARELESS), "/postgres");
+        return new Postgres(PostgresServer.start(Durability.CARELESS), "/postgres");
     }
 
     public DatabaseSettings settings() {
