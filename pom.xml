@@ -79,7 +79,8 @@
     <!-- Checks of the code: null checks at compile time, and architecture tests. -->
     <error-prone.version>2.52.0</error-prone.version>
     <nullaway.version>0.14.3</nullaway.version>
-    <error-prone>-Xplugin:ErrorProne ${error-prone.warnings} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepExcludedPaths:.*/generated-(test-)?sources/.*</error-prone>
+    <!-- InvalidBlockTag does not know that a type may have @hidden. Javadoc checks the tags. -->
+    <error-prone>-Xplugin:ErrorProne ${error-prone.warnings} -Xep:InvalidBlockTag:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepExcludedPaths:.*/generated-(test-)?sources/.*</error-prone>
     <!-- Each build finds errors and missing null checks. Warnings, and checks of tests, take more time than the compiler
          itself, so only a build with -Dlong looks for them, as in CI. -->
     <error-prone.warnings>-XepDisableAllWarnings</error-prone.warnings>

@@ -26,6 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -37,6 +38,8 @@ import tools.jackson.databind.JsonNode;
 /** What pods get by the chart's webhook, asked as the API server asks it, and by the chart's template. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(120)
+@Tag("long")
+@Tag("headline")
 class SidecarsIT {
 
     private static final String INIT_CONTAINERS = "object/spec/initContainers";

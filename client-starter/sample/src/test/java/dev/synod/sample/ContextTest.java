@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -34,6 +35,7 @@ import org.springframework.web.client.RestClient;
             "synod.client.context.hosts=localhost, 127.0.0.1, ::1"
         })
 @Timeout(60)
+@Tag("long")
 class ContextTest {
 
     @Autowired

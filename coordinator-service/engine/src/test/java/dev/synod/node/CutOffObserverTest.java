@@ -19,9 +19,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An observer, such as a sidecar, learns from a voter, but its link to the president is cut. */
+@Tag("long")
 class CutOffObserverTest {
 
     private static final Duration WITHIN = Duration.ofSeconds(2);

@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A node fetches a snapshot of many parts while the network fails. It must catch up soon afterwards, and must not flood
  * its peers meanwhile. The simulation cannot show this, since its snapshots have one part.
  */
+@Tag("long")
 class InterruptedTransferTest {
 
     private static final Duration WITHIN = Duration.ofSeconds(5);

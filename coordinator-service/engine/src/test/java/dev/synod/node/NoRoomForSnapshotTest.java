@@ -20,9 +20,11 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A voter returns so late that it needs a snapshot. Its disk has room for votes, but not for that. */
+@Tag("long")
 class NoRoomForSnapshotTest {
 
     private static final Duration WITHIN = Duration.ofSeconds(5);

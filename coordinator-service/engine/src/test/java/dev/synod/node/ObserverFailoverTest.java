@@ -14,11 +14,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applications call their sidecars, so the gap that counts is the one there. */
+@Tag("long")
 class ObserverFailoverTest {
 
     private static final Command HARMLESS = new Command.BreakLock(new LockName("a"));

@@ -15,12 +15,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client is gone. Its session must end in time, however slow the disks are, as long as commands are carried out. */
+@Tag("long")
 class SlowDisksTest {
 
     private static final Duration WITHIN = Duration.ofSeconds(5);

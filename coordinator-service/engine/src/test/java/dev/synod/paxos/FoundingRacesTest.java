@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Foundings in which messages are lost, repeated and late, nodes restart, and disks are replaced. Fewer than half of
  * the nodes get new disks: more cannot be told apart from a new cluster.
  */
+@Tag("long")
 class FoundingRacesTest {
 
     private static final int RUNS = 500;

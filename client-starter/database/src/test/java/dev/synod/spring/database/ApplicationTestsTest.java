@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Do an application's own tests stay green? Each run has its own JVM: Spring's cache of contexts is static. */
 @Timeout(300)
+@Tag("long")
+@Tag("headline")
 class ApplicationTestsTest {
 
     private static final List<String> CLASS_PATH =

@@ -3,9 +3,11 @@ package dev.synod.spring.database;
 import dev.synod.spring.fence.MariaDb;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(MariaDb.class)
+@Tag("long")
 class MariaDbLogStoreTest extends LogStoreContract {
 
     @Override

@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Does a process that was paused while the log was truncated grant nothing from its old state? */
+@Tag("long")
 class PausedBranchIT {
 
     private static final Duration WAIT = Duration.ofSeconds(60);

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,7 @@ import tools.jackson.databind.util.RawValue;
 
 /** What does an application send if its threads ask at once, and what holds if a call does not await its release? */
 @Timeout(120)
+@Tag("long")
 class BatchedCommandsIT {
 
     private static final Duration LONG = Duration.ofSeconds(60);

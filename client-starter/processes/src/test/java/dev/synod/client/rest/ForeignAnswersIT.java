@@ -30,12 +30,14 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Do a hold, a run and a candidacy end only by Synod's own answer, whatever a proxy before it answers for a while? */
 @Timeout(180)
+@Tag("long")
 class ForeignAnswersIT {
 
     private static final Instant FIRING = Instant.parse("2026-03-01T10:15:00Z");

@@ -19,10 +19,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Does a process know by itself that its session is over while the server says nothing at all? */
+@Tag("long")
 class SilentServerIT {
 
     private static final Duration TTL = Duration.ofSeconds(3);

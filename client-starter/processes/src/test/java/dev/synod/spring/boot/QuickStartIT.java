@@ -16,12 +16,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Do the lines that the README shows give an empty application a job? They are read there, compiled and run. */
 @Timeout(120)
+@Tag("long")
 class QuickStartIT {
 
     private static final Path CHECKOUT = Path.of("..", "..");

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ import org.springframework.context.annotation.Configuration;
 
 /** Do listeners that keep running get each event of a cluster that was restored from an earlier backup? */
 @Timeout(300)
+@Tag("long")
 class RestoredClusterIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);

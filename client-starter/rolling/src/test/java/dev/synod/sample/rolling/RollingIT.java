@@ -1,13 +1,12 @@
 package dev.synod.sample.rolling;
 
-import dev.synod.testreport.Slow;
 import java.sql.SQLException;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One orderly round, and two kills at a bad moment. */
-@Slow("only here are all instances of an application restarted, one after the other, while they work")
+@Tag("long")
 class RollingIT {
 
     @Test
@@ -17,7 +16,6 @@ class RollingIT {
     }
 
     @Test
-    @Tag("long")
     void whatKilledInstancesHadBegunIsDoneByTheOneThatIsLeft() throws SQLException {
         Rolling.killInMidRun("killed");
     }

@@ -21,6 +21,7 @@ import org.apache.kafka.clients.producer.ProducerInterceptor;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.aop.framework.ProxyFactory;
@@ -64,6 +65,7 @@ import org.springframework.util.backoff.FixedBackOff;
                     + "dev.synod.spring.context.KafkaContextTest$Signature"
         })
 @Timeout(60)
+@Tag("long")
 class KafkaContextTest {
 
     private static final CausalContext MINE = CausalContext.parse("lamport=3;web-1@2=3");

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -40,6 +41,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** InnoDB reads from a snapshot but updates the newest row, and a connection goes on after a deadlock. */
 @ExtendWith(MariaDb.class)
 @Timeout(120)
+@Tag("long")
 class MariaDbFencingTest {
 
     private final String name = "account-" + UUID.randomUUID();

@@ -2,10 +2,12 @@ package dev.synod.spring.fence;
 
 import java.util.List;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Guard rows in MariaDB. */
 @ExtendWith(MariaDb.class)
+@Tag("long")
 class MariaDbGuardRowTest extends GuardRowContract {
 
     @Override

@@ -3,6 +3,7 @@ package dev.synod.spring.fence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,6 +14,7 @@ import org.springframework.jdbc.datasource.init.ScriptUtils;
 
 /** The scripts for MySQL and MariaDB. MyISAM accepts all statements, but has no row locks and no rollback. */
 @ExtendWith(MariaDb.class)
+@Tag("long")
 class MariaDbTablesTest {
 
     @ParameterizedTest

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Whatever bytes come: they are the one spelling of a state that goes on without breaking a law, or refused. */
 @Timeout(600)
+@Tag("long")
 class AnyBytesTest {
 
     private static final long SEED = 20_261_123;
@@ -36,7 +37,6 @@ class AnyBytesTest {
     }
 
     @Test
-    @Tag("long")
     void thatDifferFromAStateInAnyOneByteAreAnotherStateOrRefused() {
         byte[] whole = new Spelling().bytes();
         for (int at = 0; at < whole.length; at++) {

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Contexts that have room for two or three processes, beside the same history with room for all. Spec: {@code
  * CausalClocks.tla}, {@code SAFE_SIDE}, {@code LINEAR}, {@code NO_MORE_THAN_THAT}.
  */
+@Tag("long")
 class FloorsTest {
 
     private static final int STEPS = 500;

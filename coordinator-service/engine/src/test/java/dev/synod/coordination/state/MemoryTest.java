@@ -33,13 +33,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The state counts the memory that it takes, and does not grow beyond its limit. */
+@Tag("long")
 class MemoryTest {
 
     private static final TopicName ORDERS = new TopicName("orders");
 
     /** The real heap is measured in a process of its own, because other tests use this one's at the same time. */
     @Test
-    @Tag("long")
     @Timeout(240)
     void countsNoLessThanTheHeapThatItTakesAndNotMuchMore() throws IOException, InterruptedException {
         List<String> lines = run("-Xmx512m", HeapMeasurement.class, "5000");
@@ -55,7 +55,6 @@ class MemoryTest {
     }
 
     @Test
-    @Tag("long")
     @Timeout(240)
     void countsNoLessThanTheHeapThatTheLargestRequestsTake() throws IOException, InterruptedException {
         List<String> lines = run("-Xmx512m", LargestRequests.class);

@@ -26,9 +26,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No request frees what is kept of things that are gone, so it must never keep events out. */
+@Tag("long")
 class RemnantsTest {
 
     private static final long LIMIT = 16L << 20;

@@ -14,9 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A large state is written and read fast enough, and is not larger than it need be. */
+@Tag("long")
 class StateSizeTest {
 
     private static final int SESSIONS = 10_000;

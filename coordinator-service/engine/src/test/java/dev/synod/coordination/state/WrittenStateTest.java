@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A state that was written and read goes on as the one that it was written from. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
 class WrittenStateTest {
 
     private static final int STEPS = 400;

@@ -38,9 +38,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes compare their states at equal slots. */
+@Tag("long")
 class StateDigestsTest {
 
     private static final Duration WITHIN = Duration.ofSeconds(5);

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(120)
+@Tag("long")
 class AloneIT {
 
     private final ClusterOfProcesses cluster = new ClusterOfProcesses("alone", 1);
@@ -73,7 +74,6 @@ class AloneIT {
     }
 
     @Test
-    @Tag("long")
     @Order(3)
     void refusesASecondProcessOnItsDirectory() {
         var second = new InstanceProcess(
@@ -112,7 +112,6 @@ class AloneIT {
     }
 
     @Test
-    @Tag("long")
     @Order(6)
     void keepsTheHoldOverASigkillAndGivesTheNextOneALargerToken() {
         node.kill();
@@ -125,7 +124,6 @@ class AloneIT {
     }
 
     @Test
-    @Tag("long")
     @Order(7)
     void leavesThoughAClientStillWaits() throws InterruptedException {
         node.put("/v1/locks/busy/holds/a1", "{\"ttl\":\"10m\"}");
@@ -144,7 +142,6 @@ class AloneIT {
     }
 
     @Test
-    @Tag("long")
     @Order(8)
     void thatCannotWriteItsJournalSaysSoEndsAndHasForgottenNothing() {
         node.limitFileSize(64 << 10);
@@ -165,7 +162,6 @@ class AloneIT {
     }
 
     @Test
-    @Tag("long")
     @Order(9)
     void saysThatItsDirectoryWasMovedAwayUntilItIsBack() throws IOException {
         var moved = Files.move(cluster.dataOf(1), cluster.directory().resolve("moved"));

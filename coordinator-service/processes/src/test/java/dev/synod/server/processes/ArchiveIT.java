@@ -7,7 +7,6 @@ import dev.synod.testreport.Await;
 import dev.synod.testreport.Ports;
 import dev.synod.testreport.PostgresServer;
 import dev.synod.testreport.PostgresServer.Durability;
-import dev.synod.testreport.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Instances that keep an archive: killed, and left alone by their database. */
 @Timeout(300)
 @Order(1) // takes long
-@Slow("only here is a president killed that writes the archive")
+@Tag("long")
 class ArchiveIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -115,7 +114,6 @@ class ArchiveIT {
     }
 
     @Test
-    @Tag("long")
     void aFileOutlivesItsNode() {
         var settings = List.of("--synod.events.per-topic=20", "--synod.archive.url=h2");
         try (var cluster = new ClusterOfProcesses("archive-h2", 1, settings).start()) {
@@ -162,7 +160,6 @@ class ArchiveIT {
     }
 
     @Test
-    @Tag("long")
     void coordinationDoesNotFeelThatTheDatabaseIsGone() throws IOException {
         int port = Ports.free();
         var url = "jdbc:postgresql://127.0.0.1:" + port + "/postgres";

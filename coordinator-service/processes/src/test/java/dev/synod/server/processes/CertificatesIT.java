@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.server.transport.tls.Authority;
 import dev.synod.testreport.Await;
 import dev.synod.testreport.Ports;
-import dev.synod.testreport.Slow;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -18,13 +17,14 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Three voters that know each other, and are known to clients, by certificates: all are renewed under load. */
 @Timeout(300)
 @Order(1) // takes long
-@Slow("only here are certificates renewed under load")
+@Tag("long")
 class CertificatesIT {
 
     private static final List<Integer> IDS = List.of(1, 2, 3);

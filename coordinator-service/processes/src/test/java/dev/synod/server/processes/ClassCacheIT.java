@@ -3,16 +3,16 @@ package dev.synod.server.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.testreport.Packaged;
-import dev.synod.testreport.Slow;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The launcher goes on if a step of its training fails. Then only the cache shows that something is missing. */
 @Timeout(120)
-@Slow("only the JVM's full listing shows which classes the cache has")
+@Tag("long")
 class ClassCacheIT {
 
     @Test

@@ -3,11 +3,13 @@ package dev.synod.server.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.testreport.Await;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A cluster of which one member never starts, and one that loses a disk. */
 @Timeout(300)
+@Tag("long")
 class FoundIT {
 
     private static final String TAKE = "{\"ttl\":\"10m\"}";

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The server and the command line on the database of an application that has no cluster. */
 @Timeout(300)
+@Tag("long")
 class SharedLogIT {
 
     private static final Duration WITHIN = Duration.ofSeconds(30);
@@ -102,7 +103,6 @@ class SharedLogIT {
     }
 
     @Test
-    @Tag("long")
     void theMissedFiringsOfAJobAreShownWhileNoApplicationRuns() throws Exception {
         createTables();
         try (var server = server().awaitReady(ClusterOfProcesses.START)) {
@@ -111,7 +111,6 @@ class SharedLogIT {
     }
 
     @Test
-    @Tag("long")
     void mistakesAreRefusedWithTheRemedyAndSealNothing() throws Exception {
         assertRefused(server(), "lacks Synod's tables");
         assertRefused(server("--synod.node.role=observer"), "synod.node.role is a setting of a cluster's nodes");

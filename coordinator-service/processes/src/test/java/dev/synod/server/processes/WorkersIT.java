@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Do the workers of {@code docs/workers} lead one after the other, at a real node? */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(180)
+@Tag("long")
 class WorkersIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -83,7 +84,6 @@ class WorkersIT {
         }
     }
 
-    @Tag("long")
     @ParameterizedTest
     @EnumSource
     void itRenewsItsLeadStopsByItsOwnClockAndTakesOverFromTheDead(Language language) {

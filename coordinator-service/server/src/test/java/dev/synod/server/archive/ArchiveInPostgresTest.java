@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** In a real PostgreSQL, which clusters share. */
+@Tag("long")
 class ArchiveInPostgresTest extends ArchiveContract {
 
     private final String cluster = "archive-" + UUID.randomUUID();

@@ -21,10 +21,12 @@ import java.util.UUID;
 import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** The archive in a real PostgreSQL that answers, but takes no events, or loses them. */
+@Tag("long")
 class UnwritableDatabaseTest {
 
     private static final Duration SOON = Duration.ofSeconds(30);

@@ -6,12 +6,14 @@ import dev.synod.server.SynodServer;
 import dev.synod.testreport.Jvm;
 import java.io.File;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** What a real process does if nobody takes what it prints. Java reports that only to those who ask. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs /dev/full")
+@Tag("long")
 class LostOutputTest {
 
     private static ProcessBuilder synod(String... arguments) {

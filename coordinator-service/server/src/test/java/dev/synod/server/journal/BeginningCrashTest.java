@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * old snapshot, or all of the new over the new, and what it does not need any more is gone. Law: PERSIST_FIRST.
  */
 @ExtendWith(Quiet.class)
+@Tag("long")
 class BeginningCrashTest {
 
     private static final int DRAWS = 8;

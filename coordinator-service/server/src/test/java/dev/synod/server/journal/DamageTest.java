@@ -14,11 +14,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What was acknowledged is told as it was, or the journal says that it is damaged: never something else. */
 @ExtendWith(Quiet.class)
+@Tag("long")
 class DamageTest {
 
     private static final int SEGMENTS = 3;

@@ -10,7 +10,6 @@ import dev.synod.node.port.Snapshot;
 import dev.synod.paxos.Effect.Persist;
 import dev.synod.server.journal.storage.DamagedJournalException;
 import dev.synod.server.journal.storage.SimulatedDisk;
-import dev.synod.testreport.Slow;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * says that it is damaged, and never something else. See {@link DamageTest} for journals without a snapshot.
  */
 @ExtendWith(Quiet.class)
-@Slow("only here is a journal over a snapshot damaged in every place")
+@Tag("long")
 class DamagedBeginningTest {
 
     private static final int HEADER = 4096;
@@ -55,7 +54,6 @@ class DamagedBeginningTest {
     }
 
     @Test
-    @Tag("long")
     void aFlippedBitAnywhereInWhatWasWrittenIsDamage() {
         for (int number = BEGUN; number <= LAST; number++) {
             int end = endOf(content(desk, segment(number)));
@@ -84,7 +82,6 @@ class DamagedBeginningTest {
     }
 
     @Test
-    @Tag("long")
     void aFlippedBitWhereNothingWasWrittenChangesNothing() {
         for (int number = BEGUN; number <= LAST; number++) {
             byte[] content = content(desk, segment(number));

@@ -9,6 +9,7 @@ import dev.synod.paxos.Effect.Persist;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A batch of which a crash left any part is cut off, whatever the part; it is never called damage. */
 @ExtendWith(Quiet.class)
 @Isolated("its log: other tests have the same")
+@Tag("long")
 class TornBatchTest {
 
     private static final int SECTOR = 512;

@@ -5,6 +5,7 @@ import dev.synod.server.journal.jpa.Postgres;
 import dev.synod.server.rest.EventsArchivedInPostgresTest.InPostgres;
 import java.util.Optional;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Bean;
 import org.springframework.test.annotation.DirtiesContext;
@@ -14,6 +15,7 @@ import org.springframework.test.annotation.DirtiesContext;
         classes = {ServerUnderTest.class, ArchivedEvents.Archived.class, InPostgres.class},
         webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT)
 @DirtiesContext
+@Tag("long")
 class EventsArchivedInPostgresTest extends ArchivedEvents {
 
     static final class InPostgres {

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * generously, since the machine has other work.
  */
 @Isolated("what it costs: memory and processor are the whole JVM's")
+@Tag("long")
 final class FiftyObserversTest {
 
     private static final NodeId ONE = new NodeId(1);

@@ -11,11 +11,13 @@ import dev.synod.testreport.Jvm;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** A peer in a process of its own, ended by SIGKILL. */
 @ResourceLock(CapturedLog.OF_TRANSPORT)
+@Tag("long")
 final class KilledProcessTest {
 
     private static final NodeId ONE = new NodeId(1);

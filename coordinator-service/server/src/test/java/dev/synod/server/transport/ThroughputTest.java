@@ -17,11 +17,13 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** How fast messages travel over loopback: printed, and not judged, since the machine has other work. */
 @Isolated("what it costs: memory and processor are the whole JVM's")
+@Tag("long")
 final class ThroughputTest {
 
     private static final NodeId ONE = new NodeId(1);

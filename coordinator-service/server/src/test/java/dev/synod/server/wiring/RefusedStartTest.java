@@ -6,12 +6,14 @@ import dev.synod.server.SynodServer;
 import dev.synod.testreport.Jvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a real process prints if its start fails after the web server has begun. */
 @Timeout(120)
+@Tag("long")
 class RefusedStartTest {
 
     @TempDir

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rows that are not what was written: the node does not vote with what is left. */
 @Order(1) // takes long
+@Tag("long")
 class DamageTest {
 
     /** Two parts and a bit. */
@@ -87,7 +88,6 @@ class DamageTest {
         }
     }
 
-    @Tag("long")
     @Test
     void ofAnySingleByteIsRefused() {
         var bytes = Integer.parseInt(rows.postgres()

@@ -21,10 +21,12 @@ import java.util.function.BooleanSupplier;
 import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A database without room, one that fails, and one of which nobody knows whether it did what it was asked. */
 @Order(1) // takes long
+@Tag("long")
 class FailureTest {
 
     private final Rows rows = Rows.inTheSharedDatabase();

@@ -21,10 +21,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two processes never vote as one node: of all that opened its journal, only the last one writes. */
 @Order(1) // takes long
+@Tag("long")
 class FencingTest {
 
     private final Rows rows = Rows.inTheSharedDatabase();

@@ -4,13 +4,13 @@ import dev.synod.node.JournalContract;
 import dev.synod.node.port.Journal;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.journal.Identity;
-import dev.synod.testreport.Slow;
 import java.util.UUID;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 
 /** The contract, kept on a real PostgreSQL. A crash cuts the connections: nothing is said to the database any more. */
 @Order(1) // takes long
-@Slow("each test opens a database, as a node does when it starts")
+@Tag("long")
 class JpaJournalContractTest extends JournalContract {
 
     private final String cluster = UUID.randomUUID().toString();
