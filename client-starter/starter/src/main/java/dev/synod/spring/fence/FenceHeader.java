@@ -15,7 +15,7 @@ import org.springframework.http.client.ClientHttpResponse;
  * services that guard the same names: {@code RestClient.builder().requestInterceptor(new FenceHeader())}.
  * The header contains the lock's name, and goes to every host that this client calls or is redirected to.
  *
- * <p>A request fails if {@link CurrentLease#requireEnclosingValid} throws.
+ * <p>A request fails with {@code LeaseLostException} if the lease of a call around the current one is lost.
  */
 public final class FenceHeader implements ClientHttpRequestInterceptor {
 

@@ -73,7 +73,7 @@ class SharedLogBeans {
 
     @Bean
     SharedLogProblems sharedLogProblems(Replica replica) {
-        return new SharedLogProblems(replica::standing);
+        return new SharedLogProblems(replica::logStatus);
     }
 
     @Bean("turning")
