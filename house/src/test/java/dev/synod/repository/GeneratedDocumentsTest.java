@@ -52,7 +52,7 @@ class GeneratedDocumentsTest {
     void theMapHasEachPackage() throws IOException {
         var packages = new TreeMap<String, String>();
         for (var source : sources("/src/main/java/", "package-info.java")) {
-            packages.put(source.room(), Javadoc.firstParagraph(source, source.tree().getPackage()));
+            packages.put(source.packageName(), Javadoc.firstParagraph(source, source.tree().getPackage()));
         }
         assertThat(packages).hasSizeGreaterThan(40);
 

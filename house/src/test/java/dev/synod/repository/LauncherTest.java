@@ -153,7 +153,8 @@ class LauncherTest {
                 #!/bin/sh
                 echo "[INFO] Building Synod sample $*"
                 mkdir -p coordinator-service/server/target client-starter/sample/target
-                mkdir -p coordinator-service/demo/target/classes
+                mkdir -p coordinator-service/demo/target/classes/dev/synod/demo
+                touch coordinator-service/demo/target/classes/dev/synod/demo/DemoCommand.class
                 touch coordinator-service/server/target/synod-server-0.3.0.jar
                 touch client-starter/sample/target/synod-sample-0.3.0.jar
                 """);

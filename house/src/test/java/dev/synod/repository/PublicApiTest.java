@@ -6,6 +6,7 @@ import dev.synod.testreport.Repository;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -44,12 +45,12 @@ class PublicApiTest {
             }
         }
         sources = Source.parseAll(texts).stream()
-                .sorted(Comparator.comparing(Source::room).thenComparing(Source::path))
+                .sorted(Comparator.comparing(Source::packageName).thenComparing(Source::path))
                 .toList();
     }
 
     private static List<String> offered(Source source) {
-        return source.room().contains(".internal") ? List.of() : Signatures.of(source);
+        return source.packageName().contains(".internal") ? List.of() : Signatures.of(source);
     }
 
     @Test
@@ -62,12 +63,16 @@ class PublicApiTest {
 
     @Test
     void noSignatureNeedsAnInternalType() {
+        var hidden = sources.stream()
+                .filter(source -> !source.packageName().contains(".internal") && isHidden(source))
+                .map(PublicApiTest::name)
+                .toList();
         assertThat(sources).allSatisfy(source -> {
             var internal = source.tree().getImports().stream()
                     .map(imported -> imported.getQualifiedIdentifier().toString())
                     .filter(name -> name.contains(".internal."))
                     .map(name -> name.substring(name.lastIndexOf('.') + 1))
-                    .collect(Collectors.toSet());
+                    .collect(Collectors.toCollection(() -> new HashSet<>(hidden)));
             assertThat(offered(source))
                     .as("%s: move the declaration to an internal package, or mark it @hidden", source.path())
                     .noneMatch(line -> types(line.replaceFirst(" : .*", "")).stream().anyMatch(internal::contains));

@@ -15,8 +15,11 @@ import javax.lang.model.element.Modifier;
 /** What a source file offers to applications: its public declarations, but not those whose Javadoc hides them. */
 final class Signatures {
 
-    private static final Set<Modifier> SHOWN =
-            Set.of(Modifier.PROTECTED, Modifier.ABSTRACT, Modifier.DEFAULT, Modifier.STATIC, Modifier.SEALED);
+    private static final Set<Modifier> SHOWN = Set.of(
+            Modifier.PROTECTED, Modifier.ABSTRACT, Modifier.DEFAULT, Modifier.STATIC, Modifier.FINAL, Modifier.SEALED);
+
+    /** Applications have the values of such constants in their own classes. */
+    private static final Set<String> INLINED = Set.of("int", "long", "double", "boolean", "String");
 
     private final Source source;
     private final List<String> lines = new ArrayList<>();
@@ -30,7 +33,7 @@ final class Signatures {
         var signatures = new Signatures(source);
         for (var declared : source.tree().getTypeDecls()) {
             if (declared instanceof ClassTree type && signatures.isOffered(type, type.getModifiers(), false)) {
-                signatures.add(source.room() + "." + type.getSimpleName(), type);
+                signatures.add(source.packageName() + "." + type.getSimpleName(), type);
             }
         }
         return signatures.lines;
@@ -52,6 +55,9 @@ final class Signatures {
         lines.add(modifiers(type.getModifiers()) + type.getKind().name().toLowerCase(Locale.ROOT) + " " + name
                 + list("<", type.getTypeParameters(), ">") + list(" : ", parents, ""));
         boolean isInterface = type.getKind() == Tree.Kind.INTERFACE || type.getKind() == Tree.Kind.ANNOTATION_TYPE;
+        type.getModifiers().getAnnotations().stream()
+                .filter(meta -> meta.getAnnotationType().toString().matches("Target|Retention|Inherited"))
+                .forEach(meta -> lines.add("  " + meta));
         var nested = new ArrayList<ClassTree>();
         for (var member : type.getMembers()) {
             if (member instanceof ClassTree inner && isOffered(inner, inner.getModifiers(), isInterface)) {
@@ -60,7 +66,7 @@ final class Signatures {
                 lines.add("  " + signature(method));
             } else if (member instanceof VariableTree field
                     && (isComponent(type, field) || isOffered(field, field.getModifiers(), isInterface))) {
-                lines.add("  " + modifiers(field.getModifiers()) + field.getType() + " " + field.getName());
+                lines.add("  " + (isComponent(type, field) ? "" : modifiers(field.getModifiers())) + signature(field));
             }
         }
         nested.forEach(inner -> add(name + "." + inner.getSimpleName(), inner));
@@ -68,6 +74,11 @@ final class Signatures {
 
     private static boolean isComponent(ClassTree type, VariableTree field) {
         return type.getKind() == Tree.Kind.RECORD && !field.getModifiers().getFlags().contains(Modifier.STATIC);
+    }
+
+    private static String signature(VariableTree field) {
+        boolean isInlined = field.getInitializer() != null && INLINED.contains(field.getType().toString());
+        return field.getType() + " " + field.getName() + (isInlined ? " = " + field.getInitializer() : "");
     }
 
     private static String signature(MethodTree method) {

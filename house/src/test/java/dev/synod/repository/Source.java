@@ -49,8 +49,8 @@ record Source(String path, String text, CompilationUnitTree tree, SourcePosition
         };
     }
 
-    /** Its package, which is its room. */
-    String room() {
+    /** Its package. */
+    String packageName() {
         return tree.getPackageName() == null ? "" : tree.getPackageName().toString();
     }
 
@@ -59,7 +59,7 @@ record Source(String path, String text, CompilationUnitTree tree, SourcePosition
     }
 
     boolean isIn(String... rooms) {
-        return List.of(rooms).stream().anyMatch(room -> room().equals(room) || room().startsWith(room + "."));
+        return List.of(rooms).stream().anyMatch(room -> packageName().equals(room) || packageName().startsWith(room + "."));
     }
 
     boolean isPure() {

@@ -57,7 +57,11 @@ public final class EmbeddedCluster implements AutoCloseable {
         return new EmbeddedCluster(new Drive.Stepped(timers));
     }
 
-    /** Connects a client to the cluster. */
+    /**
+     * Connects a client to the cluster.
+     *
+     * @hidden
+     */
     public EmbeddedSynodClient connect() {
         return new EmbeddedSynodClient(new ClusterConnection(drive, closed, waiting), Repetition.NONE);
     }

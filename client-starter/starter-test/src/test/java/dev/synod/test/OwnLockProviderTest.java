@@ -3,7 +3,7 @@ package dev.synod.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.spring.adapter.SynodLockProviderSupplier;
-import dev.synod.spring.internal.wiring.SessionWork;
+import dev.synod.spring.boot.SessionWork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

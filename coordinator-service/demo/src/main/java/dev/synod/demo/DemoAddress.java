@@ -45,7 +45,7 @@ record DemoAddress(int id, int apiPort, int peerPort) {
     /** The ports among these that are in use. */
     static List<Integer> taken(List<DemoAddress> places) {
         return places.stream()
-                .flatMap(place -> List.of(place.apiPort, place.peerPort).stream())
+                .flatMap(address -> List.of(address.apiPort, address.peerPort).stream())
                 .filter(DemoAddress::isTaken)
                 .toList();
     }

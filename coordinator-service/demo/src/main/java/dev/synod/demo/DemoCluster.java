@@ -21,8 +21,8 @@ final class DemoCluster implements AutoCloseable {
     /** Starts the processes, and returns before they are ready. */
     DemoCluster(List<DemoAddress> places, Path home) throws IOException {
         try {
-            for (var place : places) {
-                nodes.add(DemoNode.start(place, places, home));
+            for (var address : places) {
+                nodes.add(DemoNode.start(address, places, home));
             }
         } catch (IOException cannotStart) {
             close();

@@ -24,9 +24,9 @@ final class DemoNode extends DemoProcess {
 
     private final int id;
 
-    private DemoNode(DemoAddress place, Path home, List<String> command) throws IOException {
-        super("node " + place.id(), place.url(), command, log(home, place.id()));
-        id = place.id();
+    private DemoNode(DemoAddress address, Path home, List<String> command) throws IOException {
+        super("node " + address.id(), address.url(), command, log(home, address.id()));
+        id = address.id();
     }
 
     static Path log(Path home, int id) {
@@ -34,19 +34,19 @@ final class DemoNode extends DemoProcess {
     }
 
     /** Starts a node. Its data and log are in {@code home}. */
-    static DemoNode start(DemoAddress place, List<DemoAddress> cluster, Path home) throws IOException {
+    static DemoNode start(DemoAddress address, List<DemoAddress> cluster, Path home) throws IOException {
         var members = String.join(",", cluster.stream().map(DemoAddress::member).toList());
         var command = new ArrayList<>(java());
         command.addAll(List.of(
                 "server",
                 "--server.address=127.0.0.1",
-                "--server.port=" + place.apiPort(),
-                "--synod.node.id=" + place.id(),
-                "--synod.node.data-dir=" + home.resolve("node-" + place.id()),
+                "--server.port=" + address.apiPort(),
+                "--synod.node.id=" + address.id(),
+                "--synod.node.data-dir=" + home.resolve("node-" + address.id()),
                 "--synod.cluster.id=demo",
                 "--synod.cluster.members=" + members,
-                "--synod.peer.port=" + place.peerPort()));
-        return new DemoNode(place, home, command);
+                "--synod.peer.port=" + address.peerPort()));
+        return new DemoNode(address, home, command);
     }
 
     /** Starts the packaged server with the same Java as this process. The launcher names the file of its options. */

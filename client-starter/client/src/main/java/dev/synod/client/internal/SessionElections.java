@@ -46,7 +46,7 @@ public final class SessionElections implements Elections {
 
     /**
      * Returns new elections that wait at most this long in one request, if that is below the usual 30 s. At a node that
-     * has no room for waits, a candidate learns of a change only so often.
+     * lets no more requests wait, a candidate learns of a change only so often.
      */
     public SessionElections pollingEvery(Duration poll) {
         return new SessionElections(new PersistentCandidacy.Context(

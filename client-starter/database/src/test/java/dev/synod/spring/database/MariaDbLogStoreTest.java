@@ -8,6 +8,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(MariaDb.class)
 @Tag("long")
+@Tag("headline")
 class MariaDbLogStoreTest extends LogStoreContract {
 
     @Override

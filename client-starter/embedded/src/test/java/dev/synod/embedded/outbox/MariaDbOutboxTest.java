@@ -7,6 +7,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The outbox in MariaDb. */
 @ExtendWith(MariaDb.class)
 @Tag("long")
+@Tag("headline")
 class MariaDbOutboxTest extends OutboxContract {
 
     @Override

@@ -1,8 +1,8 @@
 package dev.synod.spring.adapter;
 
 import dev.synod.api.DurationText;
+import dev.synod.spring.boot.SessionWork;
 import dev.synod.spring.internal.call.Polling;
-import dev.synod.spring.internal.wiring.SessionWork;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;

@@ -8,7 +8,6 @@ import dev.synod.spring.internal.partition.PartitionRegistry;
 import dev.synod.spring.internal.wiring.ClientExecutors;
 import dev.synod.spring.internal.wiring.ElectionUser;
 import dev.synod.spring.internal.wiring.ReadyLifecycle;
-import dev.synod.spring.internal.wiring.SessionWork;
 import java.time.Duration;
 import java.util.List;
 import org.slf4j.LoggerFactory;

@@ -6,7 +6,6 @@ import dev.synod.client.internal.SessionKeeper;
 import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.internal.call.PhasedLifecycle;
 import dev.synod.spring.internal.call.Polling;
-import dev.synod.spring.internal.wiring.SessionWork;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -31,10 +31,10 @@ final class ElectionReport {
      * @param fencingToken of this process's lead, if it leads
      * @param leader the value with which another leader entered the election, as last reported
      */
-    record Stood(String election, Place place, Optional<Long> fencingToken, Optional<String> leader) {}
+    record Entry(String election, Status place, Optional<Long> fencingToken, Optional<String> leader) {}
 
     /** Whether this process leads an election, and if not, why. */
-    enum Place {
+    enum Status {
         LEADS,
         /** It still leads, but is shutting down: it waits for running calls, and then hands over. */
         HANDS_OVER,
@@ -50,45 +50,45 @@ final class ElectionReport {
     }
 
     /** All elections, sorted by name. */
-    List<Stood> all() {
-        var all = new TreeMap<String, Stood>();
-        candidacies.values().forEach(candidacy -> all.put(candidacy.election(), stood(candidacy)));
+    List<Entry> all() {
+        var all = new TreeMap<String, Entry>();
+        candidacies.values().forEach(candidacy -> all.put(candidacy.election(), entry(candidacy)));
         for (var status : registry.all()) {
             if (!status.stands()) {
-                all.compute(status.name(), (election, stood) -> closed(status, Optional.ofNullable(stood)));
+                all.compute(status.name(), (election, entry) -> closed(status, Optional.ofNullable(entry)));
             }
         }
         return List.copyOf(all.values());
     }
 
-    private Stood stood(Candidacy candidacy) {
+    private Entry entry(Candidacy candidacy) {
         var lead = candidacy.leadership();
-        var place = lead.isPresent() ? Place.LEADS : whyNot(candidacy);
-        return new Stood(
+        var place = lead.isPresent() ? Status.LEADS : whyNot(candidacy);
+        return new Entry(
                 candidacy.election(),
                 place,
                 lead.map(Lease::fencingToken),
-                place == Place.ANOTHER_LEADS ? candidacy.leader() : Optional.empty());
+                place == Status.ANOTHER_LEADS ? candidacy.leader() : Optional.empty());
     }
 
-    private Place whyNot(Candidacy candidacy) {
+    private Status whyNot(Candidacy candidacy) {
         if (!candidacy.stands()) {
-            return Place.WITHDRAWN;
+            return Status.WITHDRAWN;
         }
         if (session.session().isEmpty()) {
-            return Place.NO_SESSION;
+            return Status.NO_SESSION;
         }
-        return candidacy.leader().isPresent() ? Place.ANOTHER_LEADS : Place.NOBODY_LEADS;
+        return candidacy.leader().isPresent() ? Status.ANOTHER_LEADS : Status.NOBODY_LEADS;
     }
 
     /**
      * An election whose methods may not run, whatever the lead: before the application is ready, and during shutdown.
      */
-    private static Stood closed(ElectionParticipation status, Optional<Stood> stood) {
-        return stood.map(now -> now.place() == Place.LEADS
-                        ? new Stood(now.election(), Place.HANDS_OVER, now.fencingToken(), Optional.empty())
+    private static Entry closed(ElectionParticipation status, Optional<Entry> entry) {
+        return entry.map(now -> now.place() == Status.LEADS
+                        ? new Entry(now.election(), Status.HANDS_OVER, now.fencingToken(), Optional.empty())
                         : now)
                 .orElseGet(() ->
-                        new Stood(status.name(), Place.NOT_YET, Optional.empty(), Optional.empty()));
+                        new Entry(status.name(), Status.NOT_YET, Optional.empty(), Optional.empty()));
     }
 }

@@ -46,7 +46,7 @@ final class SynodEndpoint {
     record Shown(
             Session session,
             List<Held> locks,
-            List<ElectionReport.Stood> elections,
+            List<ElectionReport.Entry> elections,
             List<Ran> runs,
             List<Listeners.Progress> listeners) {}
 

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Guard rows in MariaDB. */
 @ExtendWith(MariaDb.class)
 @Tag("long")
+@Tag("headline")
 class MariaDbGuardRowTest extends GuardRowContract {
 
     @Override

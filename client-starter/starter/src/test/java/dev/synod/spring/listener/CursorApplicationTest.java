@@ -91,6 +91,11 @@ class CursorApplicationTest {
         }
 
         @Override
+        public void moveTo(Reader reader, long sequence) {
+            begin(reader, sequence);
+        }
+
+        @Override
         public void begin(Reader reader, long sequence) {}
 
         @Override

@@ -194,6 +194,11 @@ class ListenerLoopTest {
         }
 
         @Override
+        public void moveTo(Reader reader, long sequence) {
+            begin(reader, sequence);
+        }
+
+        @Override
         public void begin(Reader reader, long sequence) {
             cursor = OptionalLong.of(sequence);
         }

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Does the archive writer follow the ledger after a change of president? */
 @Tag("long")
+@Tag("headline")
 class ArchiveWriterTest {
 
     private static final Duration SOON = Duration.ofSeconds(60);

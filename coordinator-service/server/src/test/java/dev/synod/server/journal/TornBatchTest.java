@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ExtendWith(Quiet.class)
 @Isolated("its log: other tests have the same")
 @Tag("long")
+@Tag("headline")
 class TornBatchTest {
 
     private static final int SECTOR = 512;

@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.context.annotation.Scope;
 
 /**
  * Runs the calls of one method under a lease. Without a lease, a call does what the annotation's {@code otherwise}

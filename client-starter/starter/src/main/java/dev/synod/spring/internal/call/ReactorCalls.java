@@ -17,7 +17,6 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.springframework.aop.ProxyMethodInvocation;
-import org.springframework.context.annotation.Scope;
 import org.springframework.core.KotlinDetector;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 /** Two processes never vote as one node: of all that opened its journal, only the last one writes. */
 @Order(1) // takes long
 @Tag("long")
+@Tag("headline")
 class FencingTest {
 
     private final Rows rows = Rows.inTheSharedDatabase();

@@ -1,8 +1,12 @@
-package dev.synod.spring.internal.wiring;
+package dev.synod.spring.boot;
 
 import java.time.Duration;
 
-/** Work that needs the session. A shutdown waits for each bean of this type before it closes the session. */
+/**
+ * Work that needs the session. A shutdown waits for each bean of this type before it closes the session.
+ *
+ * @hidden
+ */
 @FunctionalInterface
 public interface SessionWork {
 
