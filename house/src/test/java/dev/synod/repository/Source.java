@@ -59,7 +59,7 @@ record Source(String path, String text, CompilationUnitTree tree, SourcePosition
     }
 
     boolean isIn(String... rooms) {
-        return List.of(rooms).stream().anyMatch(room -> packageName().equals(room) || packageName().startsWith(room + "."));
+        return List.of(rooms).stream().anyMatch(room -> (packageName() + ".").startsWith(room + "."));
     }
 
     boolean isPure() {

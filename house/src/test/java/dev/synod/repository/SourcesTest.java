@@ -30,7 +30,7 @@ class SourcesTest {
     /** A scan that found no files would be content with anything. */
     @Test
     void theScanSeesEveryModule() throws IOException {
-        assertThat(sources().stream().map(Source::room).distinct())
+        assertThat(sources().stream().map(Source::packageName).distinct())
                 .contains("dev.synod.api", "dev.synod.paxos", "dev.synod.node", "dev.synod.server.cli");
     }
 

@@ -19,10 +19,10 @@ final class DemoCluster implements AutoCloseable {
     private final List<DemoNode> nodes = new ArrayList<>();
 
     /** Starts the processes, and returns before they are ready. */
-    DemoCluster(List<DemoAddress> places, Path home) throws IOException {
+    DemoCluster(List<DemoAddress> addresses, Path home) throws IOException {
         try {
-            for (var address : places) {
-                nodes.add(DemoNode.start(address, places, home));
+            for (var address : addresses) {
+                nodes.add(DemoNode.start(address, addresses, home));
             }
         } catch (IOException cannotStart) {
             close();

@@ -31,10 +31,10 @@ final class ElectionReport {
      * @param fencingToken of this process's lead, if it leads
      * @param leader the value with which another leader entered the election, as last reported
      */
-    record Entry(String election, Status place, Optional<Long> fencingToken, Optional<String> leader) {}
+    record Entry(String election, Role place, Optional<Long> fencingToken, Optional<String> leader) {}
 
     /** Whether this process leads an election, and if not, why. */
-    enum Status {
+    enum Role {
         LEADS,
         /** It still leads, but is shutting down: it waits for running calls, and then hands over. */
         HANDS_OVER,
@@ -63,32 +63,32 @@ final class ElectionReport {
 
     private Entry entry(Candidacy candidacy) {
         var lead = candidacy.leadership();
-        var place = lead.isPresent() ? Status.LEADS : whyNot(candidacy);
+        var place = lead.isPresent() ? Role.LEADS : whyNot(candidacy);
         return new Entry(
                 candidacy.election(),
                 place,
                 lead.map(Lease::fencingToken),
-                place == Status.ANOTHER_LEADS ? candidacy.leader() : Optional.empty());
+                place == Role.ANOTHER_LEADS ? candidacy.leader() : Optional.empty());
     }
 
-    private Status whyNot(Candidacy candidacy) {
+    private Role whyNot(Candidacy candidacy) {
         if (!candidacy.stands()) {
-            return Status.WITHDRAWN;
+            return Role.WITHDRAWN;
         }
         if (session.session().isEmpty()) {
-            return Status.NO_SESSION;
+            return Role.NO_SESSION;
         }
-        return candidacy.leader().isPresent() ? Status.ANOTHER_LEADS : Status.NOBODY_LEADS;
+        return candidacy.leader().isPresent() ? Role.ANOTHER_LEADS : Role.NOBODY_LEADS;
     }
 
     /**
      * An election whose methods may not run, whatever the lead: before the application is ready, and during shutdown.
      */
     private static Entry closed(ElectionParticipation status, Optional<Entry> entry) {
-        return entry.map(now -> now.place() == Status.LEADS
-                        ? new Entry(now.election(), Status.HANDS_OVER, now.fencingToken(), Optional.empty())
+        return entry.map(now -> now.place() == Role.LEADS
+                        ? new Entry(now.election(), Role.HANDS_OVER, now.fencingToken(), Optional.empty())
                         : now)
                 .orElseGet(() ->
-                        new Entry(status.name(), Status.NOT_YET, Optional.empty(), Optional.empty()));
+                        new Entry(status.name(), Role.NOT_YET, Optional.empty(), Optional.empty()));
     }
 }

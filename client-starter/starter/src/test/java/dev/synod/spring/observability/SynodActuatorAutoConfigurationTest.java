@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.boot.SynodAutoConfiguration;
-import dev.synod.spring.observability.ElectionReport.Place;
+import dev.synod.spring.observability.ElectionReport.Role;
 import dev.synod.spring.observability.SynodActuatorAutoConfiguration.SessionContributor;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -52,14 +52,14 @@ class SynodActuatorAutoConfigurationTest {
         runner.run(context -> {
             var endpoint = context.getBean(SynodEndpoint.class);
             assertThat(endpoint.synod().elections())
-                    .extracting(ElectionReport.Stood::election, ElectionReport.Stood::place)
-                    .containsExactly(tuple("reports", Place.NOT_YET));
+                    .extracting(ElectionReport.Entry::election, ElectionReport.Entry::place)
+                    .containsExactly(tuple("reports", Role.NOT_YET));
 
             context.getBean(SynodAdvisors.class).elections().begin();
 
             assertThat(endpoint.synod().elections())
-                    .extracting(ElectionReport.Stood::place)
-                    .containsExactly(Place.NO_SESSION);
+                    .extracting(ElectionReport.Entry::place)
+                    .containsExactly(Role.NO_SESSION);
             assertThat(endpoint.synod().session().lastFailure()).isPresent();
             assertThat(endpoint.synod().locks()).isEmpty();
         });
