@@ -6,14 +6,17 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.synod.spring.internal.jdbc.TableInitializer;
+import dev.synod.testreport.Await;
 import dev.synod.testreport.Ports;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -46,7 +49,7 @@ class GaleraTest {
     }
 
     @Test
-    void aStaleHolderDoesNotCommitAtANodeThatIsBehind() throws IOException {
+    void aStaleHolderDoesNotCommitAtANodeThatIsBehind() throws IOException, SQLException {
         assumeTrue(Files.exists(LIBRARY), "There is no Galera. Install galera-4.");
         prepareTwoNodes();
         int founder = Ports.free();
@@ -55,7 +58,7 @@ class GaleraTest {
         var atAhead = new JdbcTemplate(ahead);
         var atBehind = new JdbcTemplate(behind);
         new TableInitializer(ahead, DatabaseInitializationMode.ALWAYS, "fence").initializeDatabase();
-        atAhead.execute("create table filler as select seq as number from seq_1_to_2000");
+        atAhead.execute("create table filler (number bigint primary key)");
         atAhead.execute("create table payout (token bigint primary key)");
         await().ignoreExceptions().until(() -> atBehind.queryForList("select * from payout").isEmpty());
         var paused = new FenceGuard(behind);
@@ -70,16 +73,29 @@ class GaleraTest {
                 atBehind.update("insert into payout values (?)", token);
             });
 
-            assertThatThrownBy(() -> transaction.executeWithoutResult(stale -> {
-                paused.guard("ledger", token);
-                atBehind.update("insert into payout values (?)", -token);
-                // The other node applies this before the token. Without a key, it scans the table for each row.
-                atAhead.update("update filler set number = number + 2000");
-                next.raise("ledger", token + 1);
-            })).isInstanceOfAny(StaleFencingTokenException.class, ConcurrencyFailureException.class);
+            // The node applies in order, so it does not get to the next token while this table is locked.
+            try (var blocker = behind.getConnection(); var statement = blocker.createStatement()) {
+                statement.execute("lock tables filler read");
+                long sent = sentBy(atBehind);
+                var stale = CompletableFuture.runAsync(() -> transaction.executeWithoutResult(status -> {
+                    paused.guard("ledger", token);
+                    atBehind.update("insert into payout values (?)", -token);
+                    atAhead.update("insert into filler values (?)", token);
+                    next.raise("ledger", token + 1);
+                }));
+                Await.until("the commit is sent to the group", () -> sentBy(atBehind) > sent);
+                statement.execute("unlock tables");
+
+                assertThatThrownBy(stale::join).cause().isInstanceOf(ConcurrencyFailureException.class);
+            }
         }
 
         assertThat(atBehind.queryForList("select token from payout", Long.class)).containsExactly(2L, 4L, 6L, 8L, 10L);
+    }
+
+    /** How many transactions a node has sent to the group. */
+    private static long sentBy(JdbcTemplate node) {
+        return node.query("show status like 'wsrep_replicated'", (row, number) -> row.getLong(2)).get(0);
     }
 
     /** The second node is a copy of the first. So the script that would transfer the state only names it. */
@@ -116,6 +132,9 @@ class GaleraTest {
         nodes.add(server.start());
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(log).content().contains("Synchronized with group"));
-        return new DriverManagerDataSource("jdbc:mariadb://127.0.0.1:" + port + "/shop?createDatabaseIfNotExist=true");
+        // Not by createDatabaseIfNotExist: each new connection would wait until its node has applied all writes.
+        var url = "jdbc:mariadb://127.0.0.1:" + port + "/";
+        new JdbcTemplate(new DriverManagerDataSource(url)).execute("create database if not exists shop");
+        return new DriverManagerDataSource(url + "shop");
     }
 }
