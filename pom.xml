@@ -410,6 +410,8 @@
         </property>
       </activation>
       <properties>
+        <surefire.timeout>5400</surefire.timeout>
+        <failsafe.timeout>5400</failsafe.timeout>
         <error-prone.warnings/>
         <error-prone.tests>${error-prone}</error-prone.tests>
       </properties>
