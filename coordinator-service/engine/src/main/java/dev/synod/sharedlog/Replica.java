@@ -107,10 +107,10 @@ public final class Replica implements Coordinator {
 
     private void tellCondition() {
         if (reader.condition() != Condition.LOADING && !started.isDone()) {
-            started.complete(logStatus());
+            started.complete(standing());
         }
         if (reader.hasEnded()) {
-            ended.complete(logStatus());
+            ended.complete(standing());
         }
     }
 
@@ -152,11 +152,11 @@ public final class Replica implements Coordinator {
 
     @Override
     public String levelRemedy() {
-        return logStatus().levelObstacle().orElse("Try again.");
+        return standing().levelObstacle().orElse("Try again.");
     }
 
     /** Does not wait for the database. */
-    public ReplicaStatus logStatus() {
+    public ReplicaStatus standing() {
         var log = reader.log();
         return locked(() -> new ReplicaStatus(
                 reader.condition(),

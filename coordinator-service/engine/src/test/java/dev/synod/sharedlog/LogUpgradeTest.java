@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class LogUpgradeTest extends ReplicaFixture {
 
     private static int level(ReplicaHost host) {
-        return host.replica().logStatus().level();
+        return host.replica().standing().level();
     }
 
     /** Its marks are not negative. */
@@ -36,7 +36,7 @@ class LogUpgradeTest extends ReplicaFixture {
 
     @Test
     void aNewLogBeginsAtTheNewestLevel() {
-        var standing = start(settings).replica().logStatus();
+        var standing = start(settings).replica().standing();
 
         assertThat(standing.level()).isEqualTo(FeatureLevel.NEWEST);
         assertThat(standing.levelObstacle()).isEmpty();

@@ -40,7 +40,7 @@ class ReplicaTest extends ReplicaFixture {
         hold(one, open(one));
 
         assertThat(submit(other, acquire(open(other)))).isInstanceOf(Outcome.LockUnavailable.class);
-        assertThat(other.replica().logStatus().memory().limit()).isEqualTo(16L << 20);
+        assertThat(other.replica().standing().memory().limit()).isEqualTo(16L << 20);
     }
 
     @Test
@@ -159,7 +159,7 @@ class ReplicaTest extends ReplicaFixture {
 
         var refused = done(one.replica().submit(acquire(session), WITHIN));
         pass(Duration.ofMinutes(2));
-        assertThat(one.replica().logStatus().condition()).isEqualTo(Condition.UNREACHABLE);
+        assertThat(one.replica().standing().condition()).isEqualTo(Condition.UNREACHABLE);
         other.callsEnd(() -> Fate.ANSWERED);
         pass(Duration.ofSeconds(5));
         one.callsEnd(() -> Fate.ANSWERED);
@@ -240,7 +240,7 @@ class ReplicaTest extends ReplicaFixture {
         pass(Duration.ofSeconds(1));
         log.deleteSnapshots();
 
-        assertThat(start(settings).replica().logStatus().obstacle().orElseThrow()).contains("lacks row 0", "Restore");
+        assertThat(start(settings).replica().standing().obstacle().orElseThrow()).contains("lacks row 0", "Restore");
     }
 
     @Test

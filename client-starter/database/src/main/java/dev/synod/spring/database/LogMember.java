@@ -73,7 +73,7 @@ final class LogMember extends PhasedLifecycle implements DatabaseMode, ReplicaLi
             suspendUnlessRunning();
         }
         var replica = started.replica();
-        var here = EmbeddedSynodClient.over(replica, () -> switch (replica.logStatus().condition()) {
+        var here = EmbeddedSynodClient.over(replica, () -> switch (replica.standing().condition()) {
             case LOADING, SERVING, UNREACHABLE, DAMAGED -> false;
             case OUTDATED, SEALED, STOPPED -> true;
         });
@@ -94,7 +94,7 @@ final class LogMember extends PhasedLifecycle implements DatabaseMode, ReplicaLi
     }
 
     private void requireState(Replica replica) {
-        var status = replica.started().completeOnTimeout(replica.logStatus(), LOADING_SECONDS, TimeUnit.SECONDS).join();
+        var status = replica.started().completeOnTimeout(replica.standing(), LOADING_SECONDS, TimeUnit.SECONDS).join();
         boolean isLasting = switch (status.condition()) {
             case LOADING, SERVING, UNREACHABLE -> false;
             case SEALED -> !hasEndpoints;

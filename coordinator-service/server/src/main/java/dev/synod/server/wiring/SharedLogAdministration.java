@@ -46,7 +46,7 @@ record SharedLogAdministration(Replica replica) implements ClusterAdministration
     /** Only its positions, its level and its memory mean something. */
     @Override
     public NodeStatus status() {
-        var log = replica.logStatus();
+        var log = replica.standing();
         var applied = new Slot(log.applied().number());
         var alone = Configuration.founding(new TreeMap<>(Map.of(SELF, "database"))).raisedTo(log.level());
         return new NodeStatus(

@@ -59,7 +59,7 @@ class SharedLogBeans {
     @Bean
     ClusterSettings clusterFacts(Replica replica, SharedLogLocation location, InstanceBeans.Identity identity) {
         Supplier<Cluster.Database> database = () -> {
-            var status = replica.logStatus();
+            var status = replica.standing();
             return new Cluster.Database(location.toString(), status.row(), status.obstacle());
         };
         return new ClusterSettings(
@@ -73,19 +73,19 @@ class SharedLogBeans {
 
     @Bean
     SharedLogProblems sharedLogProblems(Replica replica) {
-        return new SharedLogProblems(replica::logStatus);
+        return new SharedLogProblems(replica::standing);
     }
 
     @Bean("turning")
     HealthIndicator liveness(Replica replica) {
-        return () -> replica.logStatus().condition() == ReplicaStatus.Condition.STOPPED
+        return () -> replica.standing().condition() == ReplicaStatus.Condition.STOPPED
                 ? Health.down().build()
                 : Health.up().build();
     }
 
     @Bean("standing")
     HealthIndicator readiness(Replica replica) {
-        return () -> replica.logStatus()
+        return () -> replica.standing()
                 .obstacle()
                 .map(why -> Health.outOfService().withDetail("obstacle", why))
                 .orElseGet(Health::up)
