@@ -109,7 +109,7 @@ class LeaderEventsTest {
     @Test
     void whoYieldsIsGrantedItAgainWhereNobodyElseStands() {
         events.get(0).getContext().yield();
-        assertThat(heard()).containsExactly("granted", "revoked");
+        assertThat(heard()).startsWith("granted", "revoked"); // the next lead comes in another thread, at any moment
 
         synod.advance(SECOND);
         assertThat(heard()).containsExactly("granted", "revoked", "granted");
