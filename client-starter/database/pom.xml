@@ -184,6 +184,11 @@
   <profiles>
     <profile>
       <id>long</id>
+      <activation>
+        <property>
+          <name>long</name>
+        </property>
+      </activation>
       <dependencies>
         <!-- MoveToClusterIT starts the server, so that must be built first. -->
         <dependency>
