@@ -346,7 +346,7 @@
             <argLine>@{argLine} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
             <systemPropertyVariables>
               <!-- For LongTestFilter. -->
-              <synod.module>${project.artifactId}</synod.module>
+              <tests.module>${project.artifactId}</tests.module>
             </systemPropertyVariables>
             <environmentVariables>
               <BUILD_OF_SYNOD_TESTS>${tests.build}</BUILD_OF_SYNOD_TESTS>
@@ -363,7 +363,7 @@
           <configuration>
             <systemPropertyVariables>
               <!-- For LongTestFilter. -->
-              <synod.module>${project.artifactId}</synod.module>
+              <tests.module>${project.artifactId}</tests.module>
             </systemPropertyVariables>
             <redirectTestOutputToFile>${tests.quiet}</redirectTestOutputToFile>
             <printSummary>false</printSummary>

@@ -25,7 +25,7 @@ public final class LongTestFilter implements PostDiscoveryFilter {
     }
 
     static boolean runs(Set<TestTag> tags, Properties build) {
-        var module = build.getProperty("synod.module", ""); // an IDE does not set it
+        var module = build.getProperty("tests.module", ""); // an IDE does not set it
         boolean isAskedFor = module.isEmpty() || build.containsKey("test") || build.containsKey("it.test");
         var wanted = List.of(build.getProperty("long", isAskedFor ? "all" : "none").split(",", -1));
         return !tags.contains(LONG)

@@ -15,17 +15,17 @@ class LongTestFilterTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            other         | synod.module=a                   | true
-            long          | synod.module=a                   | false
-            long headline | synod.module=a                   | false
-            long          | synod.module=a long=all          | true
-            long          | synod.module=a long=b,a          | true
-            long          | synod.module=a long=ab           | false
-            long headline | synod.module=a long=b            | true
-            long          | synod.module=a long=headline     | false
-            long headline | synod.module=a long=headline     | true
-            long          | synod.module=a it.test=SomeIT    | true
-            long headline | synod.module=a test=A* long=none | false
+            other         | tests.module=a                   | true
+            long          | tests.module=a                   | false
+            long headline | tests.module=a                   | false
+            long          | tests.module=a long=all          | true
+            long          | tests.module=a long=b,a          | true
+            long          | tests.module=a long=ab           | false
+            long headline | tests.module=a long=b            | true
+            long          | tests.module=a long=headline     | false
+            long headline | tests.module=a long=headline     | true
+            long          | tests.module=a it.test=SomeIT    | true
+            long headline | tests.module=a test=A* long=none | false
             long          | in=ide                           | true
             """)
     void aLongTestRunsIfItsModuleOrItsNameIsAskedFor(String tags, String build, boolean runs) throws IOException {
