@@ -18,7 +18,7 @@ public final class Await {
     }
 
     public static void until(String what, Duration within, Callable<Boolean> condition) {
-        polling(what, within, Duration.ofMillis(5)).until(condition);
+        polling(what, within, Duration.ofMillis(10)).until(condition);
     }
 
     /** For a condition that asks another process, which may be starting or away. An exception counts as "not yet". */

@@ -63,7 +63,7 @@ public class ChildProcess implements AutoCloseable {
 
     /** Waits until its health says that it is ready. Fails at once if the process ends. */
     public ChildProcess awaitReady(Duration within) {
-        Await.polling("ready, see " + log, within, Duration.ofMillis(25)).until(this::isReadyUnlessEnded);
+        Await.polling("ready, see " + log, within, Duration.ofMillis(50)).until(this::isReadyUnlessEnded);
         return this;
     }
 
