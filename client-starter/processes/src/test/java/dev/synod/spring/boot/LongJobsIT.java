@@ -99,7 +99,9 @@ class LongJobsIT {
 
         assertThat(old.waitFor(30, TimeUnit.SECONDS)).isTrue();
         awaitAll("new begins", List.of("locked", "led", "once"));
-        assertThat(story()).contains("new repeats a run").noneMatch(line -> line.contains("joins"));
+        Files.createFile(directory.resolve("end")); // a new firing may have begun first, and the repetition waits for it
+        awaitAll("new repeats", List.of("a run"));
+        assertThat(story()).noneMatch(line -> line.contains("joins"));
     }
 
     private Process startAtWork(String... settings) throws IOException {
