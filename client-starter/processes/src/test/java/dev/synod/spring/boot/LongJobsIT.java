@@ -99,7 +99,7 @@ class LongJobsIT {
 
         assertThat(old.waitFor(30, TimeUnit.SECONDS)).isTrue();
         awaitAll("new begins", List.of("locked", "led", "once"));
-        Files.createFile(directory.resolve("end")); // a new firing may have begun first, and the repetition waits for it
+        Files.createFile(directory.resolve("end")); // the repetition may wait for a new firing
         awaitAll("new repeats", List.of("a run"));
         assertThat(story()).noneMatch(line -> line.contains("joins"));
     }
