@@ -203,7 +203,7 @@ public final class ArchiveWriter implements AutoCloseable {
 
     /** The newest archived sequence before the first event of a topic that this thread remembers. */
     private long before(StampedEvent event) {
-        return archive.use(open -> open.lastBefore(event.topic(), event.sequence()));
+        return event.sequence() == 1 ? 0 : archive.use(open -> open.lastBefore(event.topic(), event.sequence()));
     }
 
     /** The state deletes events up to this position, so they must survive a power failure first. */
