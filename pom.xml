@@ -79,7 +79,7 @@
     <!-- Checks of the code: null checks at compile time, and architecture tests. -->
     <error-prone.version>2.52.0</error-prone.version>
     <nullaway.version>0.14.3</nullaway.version>
-    <!-- InvalidBlockTag does not know that a type may have @hidden. Javadoc checks the tags. -->
+    <!-- InvalidBlockTag refuses Javadoc's own tag @hidden on each kind of declaration. Javadoc checks the tags. -->
     <error-prone>-Xplugin:ErrorProne ${error-prone.warnings} -Xep:InvalidBlockTag:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepExcludedPaths:.*/generated-(test-)?sources/.*</error-prone>
     <!-- Each build finds errors and missing null checks. Warnings, and checks of tests, take more time than the compiler
          itself, so only a build with -Dlong looks for them, as in CI. -->
@@ -265,13 +265,6 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <!-- Prints a line for each test class. JUnit finds it by itself. -->
-      <groupId>dev.synod</groupId>
-      <artifactId>synod-test-report</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -401,6 +394,24 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Each module with tests depends on what tests share. That module has no tests: they are in house. -->
+      <id>with-tests</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/test</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <!-- It also prints a line for each test class. JUnit finds it by itself. -->
+          <groupId>dev.synod</groupId>
+          <artifactId>synod-test-report</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <!-- mvn verify -Dlong=all adds the tests that the default build leaves out, and all checks of the code. -->
       <id>long</id>

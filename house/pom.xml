@@ -11,9 +11,14 @@
 
   <artifactId>synod-house</artifactId>
   <name>Synod house rules</name>
-  <description>Tests that read the whole repository: its sources, the list of the API, the manual and the launcher.</description>
+  <description>Tests that read the whole repository: its sources, the list of the API, the manual and the launcher. Also the tests of test-report.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>dev.synod</groupId>
       <artifactId>synod-engine</artifactId>

@@ -15,6 +15,12 @@
   <description>The last module: reports how long the tests of all others took.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-test-report</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- The modules that no other module depends on, so that this one is built last. -->
     <dependency>
       <groupId>dev.synod</groupId>

@@ -6,12 +6,10 @@ import dev.synod.client.SynodException;
 import dev.synod.client.internal.SessionKeeper;
 import dev.synod.client.internal.SessionLocks;
 import dev.synod.spring.adapter.ThreadLocks;
+import dev.synod.testreport.Await;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /** A process as the starter builds it, whose locks others' code takes. */
 record Bridged(SynodControl synod, SessionLocks locks, ThreadLocks threads) {
@@ -51,13 +49,7 @@ record Bridged(SynodControl synod, SessionLocks locks, ThreadLocks threads) {
 
     record Begun<T>(FutureTask<T> task, Thread thread) {}
 
-    static void await(BooleanSupplier condition) throws TimeoutException {
-        long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - end > 0) {
-                throw new TimeoutException("it has not come about");
-            }
-            LockSupport.parkNanos(1_000_000);
-        }
+    static void await(Callable<Boolean> condition) {
+        Await.until("the other thread", condition);
     }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -114,7 +115,7 @@ public final class BuildReport {
     private static Map<String, List<ClassTimes>> times(Path project, long since) throws IOException {
         var all = new TreeMap<String, List<ClassTimes>>();
         try (var files = Files.find(project, 6, (file, is) -> is.isRegularFile()
-                && file.getParent().endsWith(ClassTimes.FOLDER)
+                && Objects.requireNonNull(file.getParent()).endsWith(ClassTimes.FOLDER)
                 && is.lastModifiedTime().toMillis() >= since)) {
             for (var file : files.sorted().toList()) {
                 var module = project.relativize(file).toString().replaceFirst("/target/.*", "");

@@ -13,7 +13,7 @@ public final class Jvm {
         this.options = options;
     }
 
-    /** @param options of the JVM, such as {@code -Xmx64m} */
+    /** A JVM with these options, such as {@code -Xmx64m}. */
     public static Jvm with(String... options) {
         return new Jvm(List.of(options));
     }

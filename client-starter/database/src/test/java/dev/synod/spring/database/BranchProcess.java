@@ -8,6 +8,7 @@ import dev.synod.spring.database.Branch.Reports;
 import dev.synod.spring.database.Branch.Teller;
 import dev.synod.spring.database.DatabaseLimitsTest.OftenTruncated;
 import dev.synod.testreport.Await;
+import dev.synod.testreport.ChildProcess;
 import dev.synod.testreport.Jvm;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -65,8 +66,8 @@ final class BranchProcess implements AutoCloseable {
                 .toList();
     }
 
-    void signal(String name) throws IOException {
-        new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start().onExit().join();
+    void signal(String name) {
+        ChildProcess.signal(process, name);
     }
 
     /** SIGKILL. */

@@ -1,6 +1,7 @@
 package dev.synod.spring.database;
 
 import dev.synod.testreport.Await;
+import dev.synod.testreport.ChildProcess;
 import dev.synod.testreport.Jvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -88,8 +89,8 @@ final class TenantInstance {
         return Files.readString(Path.of(notes + ".log"));
     }
 
-    void signal(String name) throws IOException {
-        new ProcessBuilder("kill", "-" + name, "" + Objects.requireNonNull(process).pid()).start().onExit().join();
+    void signal(String name) {
+        ChildProcess.signal(Objects.requireNonNull(process), name);
     }
 
     /** Shuts down in order. */

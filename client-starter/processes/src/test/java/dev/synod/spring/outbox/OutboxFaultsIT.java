@@ -10,6 +10,7 @@ import dev.synod.client.rest.RestSettings;
 import dev.synod.client.rest.RestSynodClient;
 import dev.synod.client.rest.ServerProcess;
 import dev.synod.spring.fence.Postgres;
+import dev.synod.testreport.ChildProcess;
 import dev.synod.testreport.Jvm;
 import dev.synod.testreport.Ports;
 import java.io.IOException;
@@ -205,13 +206,9 @@ class OutboxFaultsIT {
         }
 
         void pause() throws IOException, InterruptedException {
-            signal("-STOP");
+            ChildProcess.signal(process, "STOP");
             last(PAUSE);
-            signal("-CONT");
-        }
-
-        private void signal(String name) throws IOException, InterruptedException {
-            assertThat(new ProcessBuilder("kill", name, Long.toString(process.pid())).start().waitFor()).isZero();
+            ChildProcess.signal(process, "CONT");
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.synod.spring.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testreport.ChildProcess;
 import dev.synod.testreport.Jvm;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -22,17 +23,16 @@ final class StoppedHolder {
         try (var output = holder.inputReader();
                 var input = holder.outputWriter()) {
             assertThat(said(output)).isEqualTo("HOLDER read 0");
-            signal("STOP", holder);
+            ChildProcess.signal(holder, "STOP");
 
             others.run();
 
             // Only now: SIGSTOP is not at once, and a thread that saw the line could still take the guard row.
             input.write("go on\n");
             input.flush();
-            signal("CONT", holder);
+            ChildProcess.signal(holder, "CONT");
             return said(output);
         } finally {
-            signal("CONT", holder);
             if (!holder.waitFor(20, TimeUnit.SECONDS)) {
                 holder.destroyForcibly();
             }
@@ -46,9 +46,5 @@ final class StoppedHolder {
             }
         }
         throw new AssertionError("the holder's process ended");
-    }
-
-    private static void signal(String name, Process process) throws Exception {
-        new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start().waitFor();
     }
 }

@@ -7,13 +7,13 @@ import dev.synod.node.port.Transport;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.TransportSettings.Role;
 import dev.synod.server.transport.TransportSettings.Security;
+import dev.synod.testreport.Await;
 import dev.synod.testreport.Ports;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Nodes 1 to 3 on free ports of this machine. */
@@ -83,12 +83,7 @@ final class Loopback implements TransportContract.Network {
 
     static Duration await(String what, Duration atMost, BooleanSupplier condition) {
         long start = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - start > atMost.toNanos()) {
-                throw new AssertionError("after " + atMost + " still waiting for " + what);
-            }
-            LockSupport.parkNanos(500_000);
-        }
+        Await.until(what, atMost, condition::getAsBoolean);
         return Duration.ofNanos(System.nanoTime() - start);
     }
 

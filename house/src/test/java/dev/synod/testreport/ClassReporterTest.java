@@ -101,7 +101,7 @@ class ClassReporterTest {
                 .endsWith("dev.synod.testreport.ClassReporterTest$Example");
         assertThat(lines.get(1)).endsWith("Example#fails (fails()): the reason");
         assertThat(lines.get(2))
-                .isEqualTo("  repeat it: mvn test -pl coordinator-service/test-report -am"
+                .isEqualTo("  repeat it: mvn test -pl house -am"
                         + " -Dtest='ClassReporterTest$Example#fails' -Dsurefire.failIfNoSpecifiedTests=false");
         assertThat(ClassTimes.read(times.resolve("units.tsv"))).singleElement().satisfies(one -> {
             assertThat(one.tests()).isEqualTo(3);
