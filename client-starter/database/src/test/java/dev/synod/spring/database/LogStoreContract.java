@@ -243,6 +243,7 @@ abstract class LogStoreContract {
 
     private void hasAllTables() {
         store.check();
+        assertThat(store.read(0, 10)).hasSize(1); // as each instance does before it appends
         assertThat(append(store, RowId.ORIGIN)).hasSize(2);
         for (var table : List.of("fence", "firing", "cursor", "outbox", "outbox_topic")) {
             assertThat(Databases.jdbc(url).queryForList("select * from synod_" + table)).isEmpty();
