@@ -52,12 +52,14 @@
     <module>coordinator-service/cli</module>
     <module>house</module>
     <module>coordinator-service/demo</module>
+    <module>coordinator-service/dashboard</module>
     <module>coordinator-service/server</module>
     <module>coordinator-service/processes</module>
     <module>client-starter/starter</module>
     <module>client-starter/processes</module>
     <module>client-starter/embedded</module>
     <module>client-starter/database</module>
+    <module>client-starter/dashboard</module>
     <module>client-starter/starter-test</module>
     <module>client-starter/kotlin</module>
     <module>client-starter/sample</module>
@@ -173,6 +175,16 @@
       <dependency>
         <groupId>dev.synod</groupId>
         <artifactId>synod-spring-boot-starter-test</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.synod</groupId>
+        <artifactId>synod-dashboard</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.synod</groupId>
+        <artifactId>synod-spring-boot-starter-dashboard</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -6,6 +6,7 @@ s:>spring-boot-jdbc<:>spring-boot-autoconfigure<:
 s:>spring-boot-jdbc-test<:>spring-boot-test-autoconfigure<:
 s:>spring-boot-starter-restclient<:>spring-boot-starter-json<:
 s:>spring-boot-starter-micrometer-metrics<:>spring-boot-starter-actuator<:
+s:>spring-boot-starter-webmvc<:>spring-boot-starter-web<:
 s:>spring-boot-health<:>spring-boot-actuator<:
 s:>spring-boot-webclient<:>spring-boot<:
 s:>spring-boot-kafka</artifactId>:>spring-boot-autoconfigure</artifactId></dependency><dependency><groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId>:

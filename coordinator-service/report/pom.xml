@@ -59,7 +59,7 @@
     </dependency>
     <dependency>
       <groupId>dev.synod</groupId>
-      <artifactId>synod-spring-boot-starter-database</artifactId>
+      <artifactId>synod-spring-boot-starter-dashboard</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>

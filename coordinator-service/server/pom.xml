@@ -85,25 +85,9 @@
       <artifactId>swagger-ui</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <!-- Draw in the dashboard: files, no classes. -->
     <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>d3</artifactId>
-      <version>${d3.version}</version>
-      <scope>runtime</scope>
-      <exclusions>
-        <exclusion>
-          <!-- Its one file contains all parts. -->
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>uplot</artifactId>
-      <version>${uplot.version}</version>
-      <scope>runtime</scope>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-dashboard</artifactId>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>

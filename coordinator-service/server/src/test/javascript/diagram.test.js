@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict';
 import {describe, it} from 'node:test';
-import {compare, stretch} from '../../main/resources/dev/synod/server/dashboard/diagram-compare.js';
-import {shiviz} from '../../main/resources/dev/synod/server/dashboard/diagram-export.js';
-import {History} from '../../main/resources/dev/synod/server/dashboard/diagram-history.js';
-import {Layout, role} from '../../main/resources/dev/synod/server/dashboard/diagram-layout.js';
-import {search} from '../../main/resources/dev/synod/server/dashboard/diagram-search.js';
-import {TopicEvents} from '../../main/resources/dev/synod/server/dashboard/diagram-source.js';
+import {compare, stretch} from '../../../../dashboard/src/main/resources/dev/synod/dashboard/diagram-compare.js';
+import {shiviz} from '../../../../dashboard/src/main/resources/dev/synod/dashboard/diagram-export.js';
+import {History} from '../../../../dashboard/src/main/resources/dev/synod/dashboard/diagram-history.js';
+import {Layout, role} from '../../../../dashboard/src/main/resources/dev/synod/dashboard/diagram-layout.js';
+import {search} from '../../../../dashboard/src/main/resources/dev/synod/dashboard/diagram-search.js';
+import {TopicEvents} from '../../../../dashboard/src/main/resources/dev/synod/dashboard/diagram-source.js';
 import {Cluster, madeHistory} from './made-history.js';
 
 const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8];

@@ -25,6 +25,7 @@ class PublicApiTest {
             "client-starter/starter",
             "client-starter/embedded",
             "client-starter/database",
+            "client-starter/dashboard",
             "client-starter/starter-test");
 
     /** These pages are for contributors. */

@@ -33,6 +33,8 @@ import dev.synod.api.event.Cursor;
 import dev.synod.api.event.CursorRequest;
 import dev.synod.api.event.Event;
 import dev.synod.api.event.PublishRequest;
+import dev.synod.api.operator.OperatorAnswer;
+import dev.synod.api.operator.OperatorRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -173,6 +175,9 @@ public interface SynodClient {
     Cursor putCursor(String topic, String consumer, CursorRequest request, boolean rewind);
 
     Relation relation(String event, String other);
+
+    /** Sends an operator's request. It does not repeat one that may have taken effect, and gives up soon. */
+    OperatorAnswer operate(OperatorRequest request);
 
     /**
      * Tells the listener where the cluster began that gave a successful answer, before the request returns. That is how

@@ -42,6 +42,8 @@ import dev.synod.api.event.CursorRequest;
 import dev.synod.api.event.Event;
 import dev.synod.api.event.EventRelation;
 import dev.synod.api.event.PublishRequest;
+import dev.synod.api.operator.OperatorAnswer;
+import dev.synod.api.operator.OperatorRequest;
 import dev.synod.client.CausalContextHolder;
 import dev.synod.client.SynodClient;
 import dev.synod.client.SynodException;
@@ -62,20 +64,22 @@ import dev.synod.service.JobService;
 import dev.synod.service.LockService;
 import dev.synod.service.NameService;
 import dev.synod.service.NodeClient;
+import dev.synod.service.OperatorService;
 import dev.synod.service.PageRequest;
 import dev.synod.service.PartitionService;
+import dev.synod.service.ProblemService;
 import dev.synod.service.PublishedEvents;
 import dev.synod.service.RequestContext;
 import dev.synod.service.Result;
 import dev.synod.service.RunService;
 import dev.synod.service.SessionService;
-import dev.synod.service.explanation.JobClock;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -83,6 +87,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.support.CronExpression;
@@ -120,6 +125,7 @@ public final class EmbeddedSynodClient implements SynodClient {
     private final JobService jobs;
     private final HungCallService hungCalls;
     private final EventService events;
+    private final OperatorService operators;
 
     /** Releases that wait for a moment, so that the next acquire shares their row of the log. */
     private final Batcher<Supplier<Deferred<?>>, Deferred<?>> releases = new Batcher<>(
@@ -136,11 +142,14 @@ public final class EmbeddedSynodClient implements SynodClient {
         locks = new LockService(node);
         elections = new ElectionService(node);
         partitions = new PartitionService(node);
-        var clock = node.clock(connection::wall);
+        var clock = node.jobClock(connection::wall, text -> CronExpression.parse(text)::next);
         runs = new RunService(node, clock);
-        jobs = new JobService(node, new JobClock(clock, text -> CronExpression.parse(text)::next));
+        jobs = new JobService(node, clock);
         hungCalls = new HungCallService(node, clock);
         events = new EventService(node, new ParsedEventJson(), Optional.empty());
+        var host = EngineHost.of(connection.node());
+        var problems = new ProblemService(node, clock, TreeMap::new, host.problems());
+        operators = new OperatorService(node, clock, events, problems, host::cluster);
     }
 
     /**
@@ -523,6 +532,26 @@ public final class EmbeddedSynodClient implements SynodClient {
     /** Interrupts the runs and hung calls of a job, as {@code synod jobs abort} does. */
     public AbortedCalls abort(String job, AbortRequest request) {
         return call(context -> hungCalls.abort(job, request, "test", context));
+    }
+
+    @Override
+    public OperatorAnswer operate(OperatorRequest request) {
+        Function<RequestContext, Result<OperatorAnswer>> asked = context -> answer(operators.serve(
+                request,
+                OperatorService.Sender.UNKNOWN,
+                new RequestContext(
+                        context.known(),
+                        request.parameter("consistency"),
+                        context.waiter(),
+                        context.topics(),
+                        context.requester())));
+        return request.route().isRead() ? read(Duration.ZERO, asked) : once(asked);
+    }
+
+    private static <T> Result<OperatorAnswer> answer(Result<T> result) {
+        long position = result instanceof Result.Ok<T> ok ? ok.position().number() : 0;
+        return result.map(body -> new OperatorAnswer(
+                Optional.of(body).filter(Predicate.not(Result.Done.DONE::equals)).map(ApiRecords::answer), position));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.synod.spring;
 
+import dev.synod.api.event.DeadLetterNames;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,6 @@ public record DeadLetter(
         @Nullable Object data,
         boolean dataFollows) {
 
-    public static final String TYPE = "dead-letter";
-    public static final String TYPE_OF_DATA = "dead-letter.data";
+    public static final String TYPE = DeadLetterNames.TYPE;
+    public static final String TYPE_OF_DATA = DeadLetterNames.TYPE_OF_DATA;
 }

@@ -13,6 +13,8 @@ import java.util.Optional;
  * @param cause why nobody ran it when it was due; null if it has a run, or was never due
  * @param waiting a request or retry that nobody has claimed yet
  * @param begunFor the request or retry for which the run began
+ * @param endedEarlier whether the run may have ended long before its {@code finishedAt}: it has no result, or its
+ *     result had to wait for the end of an outage
  */
 public record Firing(
         Instant firing,
@@ -21,7 +23,8 @@ public record Firing(
         List<Run> earlier,
         Optional<Cause> cause,
         Optional<RunRequest> waiting,
-        Optional<RunRequest> begunFor) {
+        Optional<RunRequest> begunFor,
+        boolean endedEarlier) {
 
     /** The names are those in JSON. */
     public enum State {
@@ -38,6 +41,7 @@ public record Firing(
     public enum Cause {
         no_instance,
         no_majority,
+        no_database,
         paused,
         still_running,
         not_claimed,

@@ -56,8 +56,41 @@ public record PartitionGroup(String group, String version, List<Participant> ins
      *
      * @param fencingToken present only for the owner
      * @param queuePosition 1 is the next owner; absent for the owner
+     * @param text the key as the application has it, if that is no name; its first 200 characters
      */
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     public record KeyClaim(
-            String key, String candidate, Optional<Long> fencingToken, Optional<Integer> queuePosition) {}
+            String key,
+            String candidate,
+            Optional<Long> fencingToken,
+            Optional<Integer> queuePosition,
+            Optional<String> text) {
+
+        private static final String BEFORE_TEXT = "key: ";
+        private static final int LONGEST_TEXT = 200;
+
+        /** The value of a candidate that tells people the text of its key. */
+        public static String valueOf(String text) {
+            var printable = text.codePoints()
+                    .limit(LONGEST_TEXT)
+                    .map(next -> switch (Character.getType(next)) {
+                        case Character.CONTROL, Character.FORMAT, Character.SURROGATE -> ' ';
+                        default -> next;
+                    })
+                    .toArray();
+            return BEFORE_TEXT + new String(printable, 0, printable.length);
+        }
+
+        /** Reads what {@link #valueOf} has written; empty for any other value. */
+        public static Optional<String> textIn(String value) {
+            return value.startsWith(BEFORE_TEXT)
+                    ? Optional.of(value.substring(BEFORE_TEXT.length()))
+                    : Optional.empty();
+        }
+
+        /** What people call the key. */
+        public String shown() {
+            return text.orElse(key);
+        }
+    }
 }

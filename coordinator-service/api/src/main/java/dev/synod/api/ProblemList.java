@@ -18,10 +18,22 @@ public record ProblemList(List<Item> problems) {
      * @param text whole sentences
      * @param remedy what to do, or a command to type; absent if it is not known
      * @param about what to look at next; absent if there is nothing
+     * @param listener the name of the listener, if the problem is one listener's. It is then about its topic
      */
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     public record Item(
-            String code, Severity severity, String text, Optional<String> remedy, Optional<Subject> about) {}
+            String code,
+            Severity severity,
+            String text,
+            Optional<String> remedy,
+            Optional<Subject> about,
+            Optional<String> listener) {
+
+        /** A problem that is no listener's. */
+        public Item(String code, Severity severity, String text, Optional<String> remedy, Optional<Subject> about) {
+            this(code, severity, text, remedy, about, Optional.empty());
+        }
+    }
 
     /** The names are those in JSON. */
     public enum Severity {

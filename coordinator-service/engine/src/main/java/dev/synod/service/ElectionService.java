@@ -4,6 +4,7 @@ import dev.synod.api.Candidate;
 import dev.synod.api.CandidateRequest;
 import dev.synod.api.Election;
 import dev.synod.api.ElectionPage;
+import dev.synod.api.PartitionNames;
 import dev.synod.api.TransferLeadRequest;
 import dev.synod.api.Vacancy;
 import dev.synod.coordination.Command;
@@ -12,6 +13,7 @@ import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.CandidateName;
 import dev.synod.coordination.name.ElectionName;
 import dev.synod.coordination.name.Position;
+import dev.synod.coordination.state.CoordinationState;
 import dev.synod.node.port.Answer;
 import dev.synod.node.port.WatchKey;
 import dev.synod.service.RequestContext.Consistency;
@@ -19,7 +21,9 @@ import dev.synod.service.RequestValidation.DurationLimits;
 import dev.synod.service.RequestWaiter.Waited;
 import dev.synod.service.explanation.ElectionFacts;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -33,6 +37,11 @@ public final class ElectionService {
             election -> election.name().text(),
             Map.of("changed", Comparator.comparing(ElectionView::position).reversed()));
 
+    private static final Listing<ElectionView> WITHOUT_KEYS = new Listing<>(
+            (state, search) -> (prefix, after, limit) -> withoutKeys(state, prefix, after, limit),
+            ELECTIONS.name(),
+            ELECTIONS.orders());
+
     private final NodeClient node;
 
     public ElectionService(NodeClient node) {
@@ -41,8 +50,30 @@ public final class ElectionService {
 
     /** Lists the elections with candidates, by name. */
     public Result<ElectionPage> elections(PageRequest listing, RequestContext request) {
-        return ELECTIONS.answer(
+        return elections(listing, Optional.empty(), request);
+    }
+
+    /** The same. If {@code keys} is {@code false}, it leaves out the elections of the keys of partitions. */
+    Result<ElectionPage> elections(PageRequest listing, Optional<String> keys, RequestContext request) {
+        if (!List.of("true", "false").contains(keys.orElse("true"))) {
+            throw InvalidRequestException.because("keys", "must be true or false");
+        }
+        return (keys.equals(Optional.of("false")) ? WITHOUT_KEYS : ELECTIONS).answer(
                 listing, node, request, listed -> new ElectionPage(listed.map(ApiMapper::election), listed.next()));
+    }
+
+    private static List<ElectionView> withoutKeys(CoordinationState state, String prefix, String after, int limit) {
+        var found = new ArrayList<ElectionView>();
+        var next = state.elections(prefix, after, 1);
+        while (!next.isEmpty() && found.size() < limit) {
+            var name = next.getFirst().name().text();
+            var ofKeys = PartitionNames.groupOf(name).map(PartitionNames::beforeKey).filter(name::startsWith);
+            if (ofKeys.isEmpty()) {
+                found.addAll(next);
+            }
+            next = state.elections(prefix, ofKeys.map(begin -> begin + Character.MAX_VALUE).orElse(name), 1);
+        }
+        return found;
     }
 
     /** Enters a candidate in an election. A repeated request updates value and priority, and keeps the place. */

@@ -19,6 +19,7 @@ import dev.synod.api.event.Topic;
 import dev.synod.api.event.TopicPage;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.CursorView;
+import dev.synod.coordination.EventContent;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.TopicView;
@@ -57,6 +58,7 @@ public final class EventService {
     private final EventReader reader;
     private final EventHistory history;
     private final EventParser parser;
+    private final EventJson json;
 
     /** @param archive stores the events that the replicated state no longer has; empty if there is no archive */
     public EventService(NodeClient node, EventJson json, Optional<EventArchive> archive) {
@@ -65,6 +67,7 @@ public final class EventService {
         reader = new EventReader(node, archive);
         history = new EventHistory(node, archive);
         parser = new EventParser(json);
+        this.json = json;
     }
 
     /** Returns the mapper that converts the events that this class returns to API records. */
@@ -73,6 +76,11 @@ public final class EventService {
     }
 
     // ---- publish
+
+    /** Returns the content of an event that a service publishes itself. */
+    EventContent.Json content(Map<String, String> fields) {
+        return new EventContent.Json(json.write(fields));
+    }
 
     /** Publishes events of one session, all or none, in the given order. */
     public Deferred<Result<List<Event>>> publish(String topic, PublishedEvents events, RequestContext request) {
@@ -279,16 +287,20 @@ public final class EventService {
                 fields,
                 request,
                 state -> page.read(
-                        (prefix, after, limit) -> cursors(state, prefix, after, limit),
+                        (prefix, after, limit) -> cursors(state, page, after, limit),
                         cursor -> cursor.topic().text()),
                 listed -> new CursorPage(listed.map(CursorBodies::cursor), listed.next()));
     }
 
-    private static List<CursorView> cursors(CoordinationState state, String prefix, String after, int limit) {
+    /** A search finds a cursor by its topic or by its consumer. */
+    private static List<CursorView> cursors(CoordinationState state, PageRequest.Page page, String after, int limit) {
         var found = new ArrayList<CursorView>();
-        for (TopicName topic : state.cursors().topics(prefix, after, limit)) {
+        int topics = page.search().isEmpty() ? limit : Integer.MAX_VALUE;
+        for (TopicName topic : state.cursors().topics(page.prefix(), after, topics)) {
             if (found.size() < limit) {
-                found.addAll(state.cursors(topic));
+                state.cursors().consumers(topic).keySet().stream()
+                        .filter(consumer -> page.matches(topic.text()) || page.matches(consumer))
+                        .forEach(consumer -> state.cursor(topic, new ConsumerName(consumer)).ifPresent(found::add));
             }
         }
         return found;

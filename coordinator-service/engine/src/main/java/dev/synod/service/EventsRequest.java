@@ -4,6 +4,7 @@ import dev.synod.api.InstantText;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.name.TopicName;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The query parameters of a request that reads a topic.
@@ -22,6 +23,20 @@ public record EventsRequest(
         Optional<String> from,
         Optional<String> until,
         Optional<String> before) {
+
+    /** Reads the parameters by their names. */
+    public static EventsRequest of(Function<String, Optional<String>> query) {
+        return new EventsRequest(
+                query.apply("after"),
+                query.apply("limit"),
+                query.apply("wait"),
+                query.apply("type"),
+                query.apply("key"),
+                query.apply("process"),
+                query.apply("from"),
+                query.apply("until"),
+                query.apply("before"));
+    }
 
     /** Creates a request for all events after a sequence. */
     public static EventsRequest after(Optional<String> sequence, Optional<String> limit, Optional<String> wait) {

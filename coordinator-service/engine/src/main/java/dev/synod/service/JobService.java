@@ -93,7 +93,7 @@ public final class JobService {
         return Result.found(found, Problems.noSuchJob());
     }
 
-    private Job summary(JobHistory history) {
+    Job summary(JobHistory history) {
         var calendar = clock.calendar(history);
         return new Job(
                 history.name().text(),
@@ -127,7 +127,7 @@ public final class JobService {
                 history -> page(clock.calendar(history), end.orElse(Instant.MAX), most));
     }
 
-    private static FiringPage page(JobCalendar calendar, Instant before, int limit) {
+    static FiringPage page(JobCalendar calendar, Instant before, int limit) {
         var missed = new TreeSet<>(calendar.missed(Instant.MIN, before.minusNanos(1), limit + 1));
         var all = new TreeSet<>(missed);
         calendar.history().runs().forEach(run -> all.add(run.firing()));
@@ -135,7 +135,7 @@ public final class JobService {
         var newest = all.headSet(before, false).descendingSet();
         List<Firing> page = newest.stream()
                 .limit(limit)
-                .map(due -> firing(due, Optional.of(due).filter(missed::contains).map(calendar::cause), calendar))
+                .map(due -> firing(due, Optional.of(due).filter(missed::contains).map(calendar::shownCause), calendar))
                 .toList();
         return new FiringPage(page, newest.size() > limit ? Optional.of(page.getLast().firing()) : Optional.empty());
     }
@@ -152,7 +152,8 @@ public final class JobService {
                 attempts.map(Attempts::earlier).orElse(List.of()).stream().map(ApiMapper::run).toList(),
                 cause,
                 waiting.map(ApiMapper::request),
-                attempts.flatMap(Attempts::begunFor).map(ApiMapper::request));
+                attempts.flatMap(Attempts::begunFor).map(ApiMapper::request),
+                calendar.run(due).filter(calendar::mayHaveEndedEarlier).isPresent());
     }
 
     // ---- requests

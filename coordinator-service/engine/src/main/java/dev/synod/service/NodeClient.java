@@ -1,6 +1,7 @@
 package dev.synod.service;
 
 import dev.synod.api.ProblemType;
+import dev.synod.api.Timetable;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
@@ -16,6 +17,7 @@ import dev.synod.node.port.SilentSession;
 import dev.synod.node.port.WatchKey;
 import dev.synod.service.RequestContext.Consistency;
 import dev.synod.service.RequestWaiter.Waited;
+import dev.synod.service.explanation.JobClock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -289,6 +291,11 @@ public final class NodeClient {
     /** Returns the cluster's clock: the database's if one orders the commands, and else that of this machine. */
     public InstantSource clock(InstantSource machine) {
         return () -> coordinator.databaseTime().orElseGet(machine::instant);
+    }
+
+    /** Returns that clock with what the calendars of jobs need. */
+    public JobClock jobClock(InstantSource machine, Timetable.Cron cron) {
+        return new JobClock(clock(machine), cron, coordinator::databaseOutages);
     }
 
     /** Where the cluster began, as far as this node knows. */

@@ -3,18 +3,23 @@ package dev.synod.service;
 import dev.synod.api.ProblemList;
 import dev.synod.api.ProblemList.Item;
 import dev.synod.api.ProblemType;
+import dev.synod.api.Subject;
+import dev.synod.api.operator.Checkup;
 import dev.synod.node.port.NodeRelease;
 import dev.synod.paxos.NodeId;
 import dev.synod.service.RequestContext.Consistency;
 import dev.synod.service.explanation.ApplicationFacts;
 import dev.synod.service.explanation.ApplicationProblems;
+import dev.synod.service.explanation.ForeignNames;
 import dev.synod.service.explanation.JobClock;
 import dev.synod.service.explanation.JobProblems;
 import dev.synod.service.explanation.NodeProblems;
 import dev.synod.service.explanation.PartitionProblems;
 import dev.synod.service.explanation.Viewer;
+import dev.synod.service.explanation.WorkGauges;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -63,6 +68,36 @@ public final class ProblemService {
             return new Result.Ok<>(list(List.of()), failed.position().orElseThrow());
         }
         return listed;
+    }
+
+    /** Returns the problems and gauges of one application. Fails if this instance may lack the newest state. */
+    Result<Checkup> checkup(String application, Viewer.ReadAccess access, RequestContext request) {
+        var silent = node.silentSessions(request);
+        return node.show(
+                Consistency.LINEARIZABLE,
+                state -> Map.entry(ApplicationFacts.of(state, silent), ForeignNames.of(state, application)),
+                (seen, position) -> new Result.Ok<>(checkup(seen.getKey(), seen.getValue(), access), position),
+                request);
+    }
+
+    private Checkup checkup(ApplicationFacts facts, ForeignNames foreign, Viewer.ReadAccess access) {
+        var scope = new ApplicationScope(foreign, access);
+        var problems = ofApplications(facts, new Viewer(clock.instant(), access)).stream()
+                .filter(problem -> !foreign.has(problem))
+                .toList();
+        var cursors = facts.behind().stream().filter(scope::has).limit(WorkGauges.MOST_CURSORS).toList();
+        return new Checkup(
+                access.allows(new Subject(Subject.Kind.cluster, ""))
+                        ? list(problems).problems()
+                        : problems.stream()
+                                .filter(problem -> problem.about().isPresent())
+                                .sorted(Comparator.comparing(Item::severity))
+                                .toList(),
+                Stream.of(
+                                WorkGauges.ofJobs(facts.jobs(), clock, scope::has),
+                                WorkGauges.ofCursors(cursors, clock.instant()))
+                        .flatMap(List::stream)
+                        .toList());
     }
 
     private List<Item> ofApplications(ApplicationFacts facts, Viewer viewer) {

@@ -10,6 +10,7 @@ import dev.synod.coordination.state.CoordinationState;
 import dev.synod.node.port.Answer;
 import dev.synod.node.port.Coordinator;
 import dev.synod.node.port.NodeClock;
+import dev.synod.node.port.Outage;
 import dev.synod.node.port.RandomSource;
 import dev.synod.node.port.SilentSession;
 import dev.synod.node.port.Snapshot;
@@ -59,6 +60,7 @@ public final class Replica implements Coordinator {
     /** Whether the thread is within {@link #together}. */
     private final ThreadLocal<Boolean> isGathering = ThreadLocal.withInitial(() -> false);
 
+    private final SeenOutages outages = new SeenOutages();
     private final Ports ports;
     private final LogReader reader;
     private final AppliedState state;
@@ -100,6 +102,7 @@ public final class Replica implements Coordinator {
         run(() -> {
             if (!reader.hasEnded()) {
                 result.accept(nanos());
+                outages.note(reader.condition(), nanos());
                 tellCondition();
             }
         });
@@ -288,6 +291,11 @@ public final class Replica implements Coordinator {
     @Override
     public Optional<Instant> databaseTime() {
         return reader.databaseTime();
+    }
+
+    @Override
+    public List<Outage> databaseOutages(Instant now) {
+        return outages.at(now, nanos());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.synod.sharedlog;
 
+import dev.synod.api.Cluster;
 import dev.synod.coordination.StateMeter;
 import dev.synod.coordination.name.Position;
 import java.util.Optional;
@@ -22,6 +23,11 @@ public record ReplicaStatus(
         Optional<String> levelObstacle,
         StateMeter.Memory memory,
         Optional<String> snapshotFailure) {
+
+    /** As the API shows it. */
+    public Cluster.Database asDatabase(String url) {
+        return new Cluster.Database(url, row, obstacle);
+    }
 
     public enum Condition {
         /** It loads the state. Requests wait. */

@@ -220,7 +220,8 @@ final class KeyClaims {
         }
         requests.add(send(claim.election, () -> {
             if (isOpen()) {
-                stand(claim.election, claim.candidate, session.session())
+                var value = claim.key.equals(claim.name) ? session.session() : KeyClaim.valueOf(claim.key);
+                stand(claim.election, claim.candidate, value)
                         .term()
                         .ifPresent(term -> granted(claim, term));
             }

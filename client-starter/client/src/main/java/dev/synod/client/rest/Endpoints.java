@@ -70,6 +70,9 @@ final class Endpoints {
 
         Route ALONE = (sender, attempt, context) -> sender.endpoint().send(attempt, context);
 
+        /** Alone too, but no further attempt follows one that may have taken effect. */
+        Route AT_MOST_ONCE = (sender, attempt, context) -> sender.endpoint().send(attempt, context);
+
         /** With the commands of other threads. */
         Route TOGETHER = CommandSender::send;
 
@@ -262,7 +265,7 @@ final class Endpoints {
             int usual = preferred;
             // A further keep-alive is sent because the first one takes long.
             int first = request.isKeepAlive() && endpoints.get(usual).hasUnansweredKeepAlive() ? usual + 1 : usual;
-            for (int i = 0; i < endpoints.size(); i++) {
+            for (int i = 0; i < endpoints.size() && mayRepeat(); i++) {
                 int next = (first + i) % endpoints.size();
                 var endpoint = endpoints.get(next);
                 try {
@@ -285,6 +288,10 @@ final class Endpoints {
                 }
             }
             throw afterRound(pause);
+        }
+
+        private boolean mayRepeat() {
+            return open.isEmpty() || !route.equals(Route.AT_MOST_ONCE);
         }
 
         private SynodException noted(SynodException.Refused answer) {
@@ -365,7 +372,7 @@ final class Endpoints {
             } else if (open.isPresent()) {
                 said = new SynodException.UnknownOutcome(String.valueOf(failure.getMessage()), failure);
             }
-            boolean isTime = nanosLeft() > 0;
+            boolean isTime = nanosLeft() > 0 && mayRepeat();
             return isTime && !Thread.currentThread().isInterrupted() ? new NotSettledException(said, pause) : said;
         }
     }

@@ -40,6 +40,8 @@ import dev.synod.api.event.Event;
 import dev.synod.api.event.EventPage;
 import dev.synod.api.event.EventRelation;
 import dev.synod.api.event.PublishRequest;
+import dev.synod.api.operator.OperatorAnswer;
+import dev.synod.api.operator.OperatorRequest;
 import dev.synod.client.SynodClient;
 import dev.synod.client.SynodException;
 import dev.synod.client.rest.ApiRequest.Method;
@@ -47,9 +49,12 @@ import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -67,6 +72,7 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     private static final Duration OPENING = Duration.ofSeconds(2);
     private static final Duration MOVING = Duration.ofMillis(500);
     private static final Duration OF_BATCH = Duration.ofMillis(100);
+    private static final Duration OF_OPERATOR = Duration.ofMillis(500);
     private static final int USUAL_PAGE = 100;
     private static final long PAGE_CHARACTERS = 2_000_000;
 
@@ -404,6 +410,30 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     @Override
     public Relation relation(String event, String other) {
         return json.read(get("/v1/events/{event}/relation/{other}", event, other), EventRelation.class).relation();
+    }
+
+    @Override
+    public OperatorAnswer operate(OperatorRequest asked) {
+        var route = asked.route();
+        var query = new TreeMap<>(asked.query());
+        query.keySet().retainAll(route.parameters());
+        asked.user().filter(any -> route.namesUser()).ifPresent(user -> query.put("user", user));
+        var path = new StringJoiner("&", route.path() + "?", "").setEmptyValue(route.path());
+        query.keySet().forEach(name -> path.add(name + "={" + name + "}"));
+        var variables = new ArrayList<Object>(asked.variables());
+        variables.addAll(query.values());
+        var request = new ApiRequest(
+                Method.valueOf(route.method()),
+                path.toString(),
+                variables,
+                asked.body().map(json::text),
+                asked.idempotencyKey(),
+                Duration.ZERO,
+                settings.answerTimeout(),
+                route.isRead() ? Duration.ZERO : OF_OPERATOR);
+        var answer = endpoints.settle(request, left -> request, Endpoints.Route.AT_MOST_ONCE);
+        var body = Optional.of(answer).filter(any -> !answer.body().isEmpty());
+        return new OperatorAnswer(body.map(any -> json.read(answer, Object.class)), answer.position().orElseThrow());
     }
 
     private static Duration wait(Optional<String> text) {

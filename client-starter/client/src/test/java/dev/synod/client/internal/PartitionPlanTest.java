@@ -208,7 +208,8 @@ class PartitionPlanTest {
                                 key,
                                 "c",
                                 place == 0 ? Optional.of(1L) : Optional.empty(),
-                                place == 0 ? Optional.empty() : Optional.of(place)));
+                                place == 0 ? Optional.empty() : Optional.of(place),
+                                Optional.empty()));
             }));
             return new PartitionGroup("g", "v", instances.stream()
                     .map(instance -> new Participant(

@@ -35,6 +35,8 @@ import dev.synod.api.event.Cursor;
 import dev.synod.api.event.CursorRequest;
 import dev.synod.api.event.Event;
 import dev.synod.api.event.PublishRequest;
+import dev.synod.api.operator.OperatorAnswer;
+import dev.synod.api.operator.OperatorRequest;
 import dev.synod.client.SynodClient;
 import dev.synod.client.SynodException;
 import java.time.Duration;
@@ -383,6 +385,11 @@ class ScriptedClient implements SynodClient {
 
     @Override
     public Cursor putCursor(String topic, String consumer, CursorRequest request, boolean rewind) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public OperatorAnswer operate(OperatorRequest request) {
         throw new UnsupportedOperationException();
     }
 

@@ -12,11 +12,13 @@ import dev.synod.api.Hold;
 import dev.synod.api.HoldRequest;
 import dev.synod.api.HungCallsRequest;
 import dev.synod.api.Job;
+import dev.synod.api.JobPause;
 import dev.synod.api.KeyFirings;
 import dev.synod.api.KeyFiringsRequest;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.OutcomeRequest;
+import dev.synod.api.PauseRequest;
 import dev.synod.api.ProblemType;
 import dev.synod.api.Run;
 import dev.synod.api.Session;
@@ -24,6 +26,17 @@ import dev.synod.api.StartRunRequest;
 import dev.synod.api.UseNamesRequest;
 import dev.synod.api.Vacancy;
 import dev.synod.api.WatchJobsRequest;
+import dev.synod.api.event.DeadLetterNames;
+import dev.synod.api.event.DeliveryRequest;
+import dev.synod.api.event.Event;
+import dev.synod.api.event.EventPage;
+import dev.synod.api.event.PublishRequest;
+import dev.synod.api.event.SettledLetters;
+import dev.synod.api.operator.Checkup;
+import dev.synod.api.operator.OperatorRequest;
+import dev.synod.api.operator.OperatorRoute;
+import dev.synod.client.SynodClient;
+import dev.synod.client.internal.json.ApiRecords;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -38,6 +51,80 @@ import org.junit.jupiter.api.Test;
 public abstract class SynodClientContract extends EventsContract {
 
     private static final Instant FIRING = Instant.parse("2026-03-01T10:15:00Z");
+
+    @Nested
+    class OfOperators {
+
+        private <T> T ask(OperatorRequest request, Class<T> type) {
+            return ApiRecords.read(client().operate(request).json().orElseThrow(), type);
+        }
+
+        private List<String> paused(String application) {
+            var request = OperatorRequest.of(OperatorRoute.CHECKUP).with("application", application);
+            return ask(request, Checkup.class).problems().stream()
+                    .filter(problem -> problem.code().equals("job-paused"))
+                    .map(problem -> problem.about().orElseThrow().name())
+                    .toList();
+        }
+
+        @Test
+        void aProblemConcernsTheApplicationThatUsesItsJobAndNamesTheUser() {
+            var job = named("cleanup");
+            var session = session("a");
+            var use = new UseNamesRequest.Use(Optional.of("job"), Optional.of(job), Optional.of("billing"));
+            client().useNames(session, new UseNamesRequest(Optional.of(List.of(use))));
+
+            var pause = OperatorRequest.of(OperatorRoute.PAUSE_JOB, job)
+                    .withBody(new PauseRequest(Optional.of("an audit")))
+                    .by(Optional.of("Zoë & co"));
+            assertThat(ask(pause, JobPause.class).by()).startsWith("Zoë & co");
+
+            assertThat(paused("billing")).contains(job);
+            assertThat(paused("shipping")).doesNotContain(job);
+            client().close(session);
+            assertThat(paused("shipping")).as("while it has no instance").contains(job);
+            assertThat(client().operate(OperatorRequest.of(OperatorRoute.RESUME_JOB, job)).json()).isEmpty();
+            assertThat(paused("billing")).doesNotContain(job);
+        }
+
+        @Test
+        void theHistorySaysWhoHasEndedASessionAndWhy() {
+            var session = session("a");
+
+            client().operate(OperatorRequest.of(OperatorRoute.END_SESSION, session)
+                    .with("reason", "it hangs")
+                    .by(Optional.of("alice")));
+
+            var history = OperatorRequest.of(OperatorRoute.EVENTS, "synod.sessions").with("key", session);
+            assertThat(ask(history, EventPage.class).events()).last()
+                    .satisfies(end -> assertThat(String.valueOf(end.data())).contains("alice", "it hangs"));
+        }
+
+        @Test
+        void aDeadLetterIsSettledOnce() {
+            var topic = named("dead");
+            var letter = new PublishRequest(
+                    Optional.of(session("a")),
+                    Optional.of(DeadLetterNames.TYPE),
+                    Optional.of("mails/7/1"),
+                    Map.of("error", "no address"),
+                    Optional.empty());
+            long first = client().publish(topic, List.of(letter, letter), "key").get(0).sequence();
+            client().moveCursor(topic, DeadLetterNames.KEEPER, first - 1);
+            var drop = OperatorRequest.of(OperatorRoute.DROP_LETTER, topic, Long.toString(first + 1));
+            var all = OperatorRequest.of(OperatorRoute.DELIVER_LETTERS, topic)
+                    .withBody(new DeliveryRequest(Optional.empty(), Optional.empty(), Optional.empty()));
+
+            assertThat(ask(drop, SettledLetters.class).letters()).isEqualTo(1);
+            assertThat(ask(drop, SettledLetters.class).letters()).isZero();
+            assertThat(ask(OperatorRequest.of(OperatorRoute.DEAD_LETTERS, topic), EventPage.class).events())
+                    .extracting(Event::sequence)
+                    .containsExactly(first);
+            assertThat(ask(all, SettledLetters.class).letters()).isEqualTo(1);
+            assertThat(ask(all, SettledLetters.class).letters()).isZero();
+            assertThat(client().cursor(topic + ".again", "mails").orElseThrow().lag()).isEqualTo(1);
+        }
+    }
 
     @Nested
     class Sessions {
@@ -427,7 +514,7 @@ public abstract class SynodClientContract extends EventsContract {
             assertThat(client().firings(job, Optional.of(FIRING.plusSeconds(1)), 5).firings())
                     .containsExactly(new Firing(
                             FIRING, Firing.State.claimed, Optional.of(again), List.of(failed), Optional.empty(),
-                            Optional.empty(), Optional.of(request)));
+                            Optional.empty(), Optional.of(request), false));
         }
 
         @Test

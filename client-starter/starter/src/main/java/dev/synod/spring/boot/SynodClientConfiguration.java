@@ -7,6 +7,7 @@ import dev.synod.client.Locks;
 import dev.synod.client.Partitions;
 import dev.synod.client.Runs;
 import dev.synod.client.SessionSettings;
+import dev.synod.client.StartPolicy;
 import dev.synod.client.SynodClient;
 import dev.synod.client.SynodException;
 import dev.synod.client.SynodSession;
@@ -28,6 +29,8 @@ import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.boot.SynodProperties.Mode;
 import dev.synod.spring.internal.call.KeyNames;
 import dev.synod.spring.internal.job.RenamedJobs;
+import dev.synod.spring.internal.operator.Operators;
+import dev.synod.spring.internal.operator.ProblemMonitor;
 import dev.synod.spring.internal.transaction.LockUse;
 import dev.synod.spring.internal.transaction.TransactionalLocks;
 import dev.synod.spring.internal.wiring.ClientExecutors;
@@ -230,6 +233,20 @@ class SynodClientConfiguration {
         var named = settings.naming(context.getEnvironment());
         var application = named.application().or(() -> mainClass(context));
         return new SessionNames(client, keeper, new Naming(application, named.namespace(), named.shared()));
+    }
+
+    /** An application that starts lazily asks for nothing before its first use of Synod. */
+    @Bean
+    @ConditionalOnMissingBean
+    ProblemMonitor synodProblemMonitor(
+            SynodClient client, SynodSession session, ClientExecutors threads, ApplicationContext context) {
+        var settings = context.getBean(SynodProperties.class);
+        return new ProblemMonitor(
+                new Operators(client),
+                settings.naming(context.getEnvironment()).application().or(() -> mainClass(context)).orElse(""),
+                context.getBean(Timers.class),
+                threads.executor(),
+                () -> settings.start() != StartPolicy.LAZY || session.state() != SynodSession.State.CONNECTING);
     }
 
     /** The class with {@code @SpringBootApplication}. It stands for an application that has no name. */

@@ -84,7 +84,7 @@ public interface CausalCursor {
     /**
      * The process that reads for a listener.
      *
-     * @param topic the topic to read
+     * @param topic the topic to read. A listener with dead letters reads two, and has a position in each
      * @param name the listener's name, unique in the cluster
      * @param fencingToken of this process's lead over the listener's other processes
      */

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +43,8 @@ final class ListenerLoop {
     private final DeliveryRetries failures;
     private final LagWarning lag;
     private final TypeCheck types;
-    private final Optional<DeadLetters> deadLetters;
+    private final Optional<DeadLetterWriter> deadLetters;
+    private final Function<Event, Optional<Event>> forMethod;
     private final AtomicLong givenUp;
 
     /** The last processed sequence; empty until the cursor has been taken. Written only by the reading thread. */
@@ -49,6 +52,7 @@ final class ListenerLoop {
 
     private volatile long lastRead;
     private boolean isTaken;
+    private Optional<Redeliveries> again = Optional.empty();
 
     /** Whether the next event may have a dead letter from an attempt that did not move the cursor. */
     private boolean mayBeDead;
@@ -60,30 +64,79 @@ final class ListenerLoop {
             FirstCursor first,
             AtomicLong givenUp,
             ListenerDependencies dependencies) {
+        this(
+                listener,
+                first,
+                new Lead(
+                        lead,
+                        new ReaderPauses(dependencies.timers()),
+                        new TypeCheck(listener, dependencies.events()),
+                        givenUp,
+                        dependencies),
+                event -> Optional.of(event).filter(any -> listener.wants(event.type())));
+    }
+
+    /** What the loop of a listener's topic shares with that of its dead letters. */
+    private record Lead(
+            Leadership lead,
+            ReaderPauses pauses,
+            TypeCheck types,
+            AtomicLong givenUp,
+            ListenerDependencies dependencies) {}
+
+    /** @param forMethod returns what the method gets for an event of the topic; empty if the event is passed */
+    private ListenerLoop(
+            Listener listener, FirstCursor first, Lead shared, Function<Event, Optional<Event>> forMethod) {
         this.listener = listener;
-        this.dependencies = dependencies;
-        this.lead = lead;
-        this.givenUp = givenUp;
+        this.forMethod = forMethod;
+        dependencies = shared.dependencies();
+        lead = shared.lead();
+        givenUp = shared.givenUp();
         reader = new CausalCursor.Reader(listener.topic(), listener.name(), lead.fencingToken());
         cursor = new ReaderCursor(listener, reader, first, dependencies, this::goesOn);
-        pauses = new ReaderPauses(dependencies.timers());
+        pauses = shared.pauses();
         failures = new DeliveryRetries(listener, dependencies.settings().retries());
         lag = new LagWarning(listener, dependencies);
-        types = new TypeCheck(listener, dependencies.events());
-        deadLetters = listener.poison().map(poison -> new DeadLetters(listener, poison.topic(), dependencies));
+        types = shared.types();
+        deadLetters = listener.poison().map(poison -> new DeadLetterWriter(listener, poison.topic(), dependencies));
     }
 
     /** Reads in this thread until {@link #end}, or until the lead is lost. */
     void run() {
+        var shared = new Lead(lead, pauses, types, givenUp, dependencies);
+        again = listener.poison().map(any -> new Redeliveries(listener, dependencies, (marks, eventOf) ->
+                new ListenerLoop(marks, new FirstCursor(marks, List.of(marks), dependencies), shared, eventOf)));
         try {
             while (goesOn()) {
-                attempt();
+                attempt(again.filter(Redeliveries::hasMore).isPresent() ? Duration.ZERO : POLL, () -> true)
+                        .ifPresent(this::pause);
+                redeliver();
             }
             tell(cursor::flush);
         } finally {
             pauses.done();
-            cursor.release();
+            release();
+            again.ifPresent(Redeliveries::release);
         }
+    }
+
+    private void redeliver() {
+        again.filter(any -> goesOn()).ifPresent(letters -> letters.deliverIfDue(() -> tell(cursor::flush)));
+    }
+
+    /** Reads one page without waiting, or as much of it as begins in this time. Returns the delay after a failure. */
+    Optional<Duration> takeTurn(Duration turn) {
+        isTaken = false; // an operator may have moved the cursor since
+        long end = dependencies.timers().nanos() + turn.toNanos();
+        var delay = attempt(Duration.ZERO, () -> dependencies.timers().nanos() - end < 0);
+        if (delay.isEmpty()) {
+            tell(cursor::flush);
+        }
+        return delay;
+    }
+
+    void release() {
+        cursor.release();
     }
 
     /** Stops the loop after the running call. Returns at once. */
@@ -108,10 +161,11 @@ final class ListenerLoop {
         return !pauses.isEnded() && lead.isValid();
     }
 
-    private void attempt() {
+    /** Returns the delay before the next attempt if this one fails. */
+    private Optional<Duration> attempt(Duration wait, BooleanSupplier hasTime) {
         try {
             // The thread belongs to a pool: start with an empty causal context, and leave none behind.
-            CausalContextHolder.runWith(CausalContext.EMPTY, this::read);
+            CausalContextHolder.runWith(CausalContext.EMPTY, () -> read(wait, hasTime));
         } catch (CursorMovedException moved) {
             isTaken = false;
             failures.none();
@@ -121,13 +175,14 @@ final class ListenerLoop {
                 var delay = failures.next(failed);
                 // Also so that a successor does not repeat the events before the failed one.
                 tell(() -> failures.report(failed, position.orElse(0L)).ifPresentOrElse(cursor::report, cursor::flush));
-                pause(delay);
+                return Optional.of(delay);
             } else if (failed instanceof StaleReaderException) {
                 LOG.info("listener {} was taken over; its last transaction was rolled back", listener.name());
             } else {
                 LOG.debug("listener {} has stopped reading", listener.name(), failed);
             }
         }
+        return Optional.empty();
     }
 
     /** Without the lead, the cluster may be another one by now. A move would then skip its events. */
@@ -147,6 +202,7 @@ final class ListenerLoop {
         while (left.compareTo(WHILE_FAILING) > 0 && goesOn()) {
             pauses.pause(WHILE_FAILING);
             left = left.minus(WHILE_FAILING);
+            redeliver();
             if (isChangedMeanwhile()) {
                 failures.none();
                 return;
@@ -165,19 +221,21 @@ final class ListenerLoop {
         }
     }
 
-    private void read() {
+    private void read(Duration wait, BooleanSupplier hasTime) {
         // A move that is put off ends the poll when it is due. An error stays until the next attempt has succeeded.
         var untilMove = isTaken ? cursor.flushIfDue() : Optional.<Duration>empty();
         if (!isTaken) {
             take();
         }
-        var page = poll(position.orElseThrow(), untilMove.orElse(POLL));
+        var page = poll(position.orElseThrow(), untilMove.orElse(wait));
         for (var event : page) {
             if (!goesOn()) {
                 return;
             }
-            if (listener.wants(event.type())) {
-                deliver(event);
+            var given = forMethod.apply(event);
+            given.ifPresent(its -> deliver(new Delivery(event, its)));
+            if (given.isPresent() && !hasTime.getAsBoolean()) {
+                return;
             }
         }
         if (!goesOn()) {
@@ -223,7 +281,8 @@ final class ListenerLoop {
         return page;
     }
 
-    private void deliver(Event event) {
+    private void deliver(Delivery delivery) {
+        var event = delivery.read();
         if (mayBeDead && deadLetters.filter(letters -> letters.has(event, cursor.revision())).isPresent()) {
             pass(event.sequence());
             failures.none();
@@ -231,27 +290,28 @@ final class ListenerLoop {
         }
         mayBeDead = false;
         try {
-            types.require(event);
+            types.require(delivery.event());
             if (cursor.isTransactional()) {
-                raiseFence(event);
+                raiseFence(delivery.event());
             }
-            cursor.move(position.orElseThrow(), event.sequence(), () -> call(event));
+            cursor.move(position.orElseThrow(), event.sequence(), () -> call(delivery.event()));
             position = Optional.of(event.sequence());
             failures.passed(event);
         } catch (DeliveryException failed) {
             if (!failures.isEnough(event) || !goesOn()) {
                 throw failed;
             }
-            giveUp(event, failed);
+            giveUp(delivery, failed);
         }
     }
 
     /** If a step fails, the event is delivered again: the cause of the failures may not be the event. */
-    private void giveUp(Event event, DeliveryException failed) {
+    private void giveUp(Delivery delivery, DeliveryException failed) {
+        var event = delivery.read();
         deadLetters.ifPresent(letters -> {
             cursor.requireStore();
             cursor.flush(); // a successor looks for the dead letter of its first event only
-            letters.store(event, cursor.revision(), failures.ofEvent(), ErrorText.of(failed));
+            letters.store(delivery, cursor.revision(), failures.ofEvent(), ErrorText.of(failed));
         });
         pass(event.sequence());
         cursor.flush();

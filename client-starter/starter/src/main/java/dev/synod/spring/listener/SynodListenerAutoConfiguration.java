@@ -10,6 +10,7 @@ import dev.synod.spring.boot.SynodAutoConfiguration;
 import dev.synod.spring.boot.SynodProperties;
 import dev.synod.spring.internal.jdbc.TableInitializer;
 import dev.synod.spring.internal.jdbc.TableSet;
+import dev.synod.spring.internal.operator.Operators;
 import dev.synod.spring.internal.testcontext.TestedContext;
 import dev.synod.spring.listener.SynodListenerProperties.Place;
 import java.util.List;
@@ -28,6 +29,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
@@ -76,6 +78,12 @@ public final class SynodListenerAutoConfiguration {
             return all.stream().map(one -> new ListenerParticipation(one, all, shared.apply(one))).toList();
         };
         return new ListenerLifecycle(listening, settings.drainTimeout());
+    }
+
+    @Bean
+    @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+    DeadLetters synodDeadLetters(ListenerBeans listeners, SynodClient client) {
+        return new OwnDeadLetters(listeners::all, new Operators(client));
     }
 
     private static Function<Listener, ListenerDependencies> dependencies(ConfigurableListableBeanFactory beans) {

@@ -2,9 +2,13 @@ package dev.synod.spring.observability;
 
 import dev.synod.client.Elections;
 import dev.synod.client.Leadership;
+import dev.synod.client.SynodClient;
 import dev.synod.client.SynodSession;
 import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.boot.SynodAutoConfiguration;
+import dev.synod.spring.internal.operator.EndpointAccess;
+import dev.synod.spring.internal.operator.Operators;
+import dev.synod.spring.internal.operator.ProblemMonitor;
 import dev.synod.spring.internal.wiring.ConditionalOnMovedType;
 import dev.synod.spring.internal.wiring.MovedInterface;
 import dev.synod.spring.internal.wiring.MovedType;
@@ -15,6 +19,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.actuate.autoconfigure.info.ConditionalOnEnabledInfoContributor;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.actuate.info.Info;
@@ -28,6 +33,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
 
 /** Configures Synod's health, info and endpoint, if the actuator is present. */
 @AutoConfiguration(after = SynodAutoConfiguration.class)
@@ -49,6 +55,11 @@ public final class SynodActuatorAutoConfiguration {
         @Bean
         static MovedInterface<?> synodListenersHealthIndicator(ObjectProvider<Listeners> listeners) {
             return HealthReport.indicator(new ListenerHealth(listeners)::health);
+        }
+
+        @Bean
+        static MovedInterface<?> synodProblemsHealthIndicator(ObjectProvider<ProblemMonitor> monitor) {
+            return HealthReport.indicator(new ProblemHealth(monitor)::health);
         }
 
         /** Shows if this process has a session. Sends no request. */
@@ -77,9 +88,21 @@ public final class SynodActuatorAutoConfiguration {
         @ConditionalOnAvailableEndpoint(endpoint = SynodEndpoint.class)
         @ConditionalOnMissingBean
         SynodEndpoint synodEndpoint(
-                SynodSession session, Elections elections, SynodAdvisors advice, ObjectProvider<Listeners> listeners) {
-            return new SynodEndpoint(
-                    session, new ElectionReport(session, elections, advice.elections()), listeners);
+                SynodSession session,
+                Elections elections,
+                SynodAdvisors advice,
+                ObjectProvider<Listeners> listeners,
+                SynodClient client,
+                ProblemMonitor monitor) {
+            var report = new ElectionReport(session, elections, advice.elections());
+            return new SynodEndpoint(session, report, listeners, new Operators(client), monitor);
+        }
+
+        @Bean
+        @ConditionalOnAvailableEndpoint(endpoint = SynodEndpoint.class, exposure = EndpointExposure.WEB)
+        @ConditionalOnMissingBean
+        SynodOperations synodOperations(SynodClient client, ProblemMonitor monitor, Environment settings) {
+            return new SynodOperations(new Operators(client), monitor, new EndpointAccess(settings, "synod"));
         }
 
         /** Hides the token in {@code env} and {@code configprops} even if the application shows its values there. */

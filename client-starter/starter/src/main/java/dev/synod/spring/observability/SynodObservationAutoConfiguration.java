@@ -6,6 +6,7 @@ import dev.synod.client.SynodSession;
 import dev.synod.client.rest.TraceHeader;
 import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.boot.SynodAutoConfiguration;
+import dev.synod.spring.internal.operator.ProblemMonitor;
 import dev.synod.spring.listener.Deliveries;
 import dev.synod.spring.listener.Listeners;
 import dev.synod.spring.observability.ObservedBeans.ObservedDeliveries;
@@ -88,6 +89,12 @@ public final class SynodObservationAutoConfiguration {
         @ConditionalOnMissingBean
         ElectionMetrics synodElectionMetrics(SynodSession session, Elections elections, SynodAdvisors advice) {
             return new ElectionMetrics(session, elections, advice.elections());
+        }
+
+        @Bean
+        @ConditionalOnMissingBean
+        CheckupMetrics synodCheckupMeters(ProblemMonitor monitor) {
+            return new CheckupMetrics(monitor);
         }
 
         @Bean

@@ -188,6 +188,7 @@ class DashboardInBrowserTest {
         row.getByRole(AriaRole.LINK).click();
         assertThat(page.getByLabel("Listeners").locator("tbody tr")).hasCount(2);
         button(page, "Delete the cursor").first().click();
+        page.getByLabel("gone for good").check();
         page.locator("dialog .primary").click();
         assertThat(page.getByLabel("Listeners").locator("tbody tr")).hasCount(1);
     }
@@ -361,25 +362,13 @@ class DashboardInBrowserTest {
     @Test
     void warnsWhileTheInstanceIsSilent() {
         var page = browser.open("#/locks", Look.LIGHT);
-        page.clock().install();
-        page.addInitScript("""
-                const real = fetch;
-                window.fetch = async (url, options) => {
-                  const response = await real(url, options);
-                  const transform = (bytes, out) => window.isFrozen || out.enqueue(bytes);
-                  return String(url).endsWith('/stream')
-                    ? new Response(response.body.pipeThrough(new TransformStream({transform}))) : response;
-                };""");
-        page.reload();
         assertThat(page.locator("#connection")).hasText("Live");
 
-        page.evaluate("window.isFrozen = true");
-        page.clock().runFor(6_000);
+        page.route("**/v1/cluster/changes*", unanswered -> {});
         assertThat(page.locator("#connection")).hasText("This instance does not answer");
         assertThat(page.getByText("may be out of date")).isVisible();
 
-        page.evaluate("window.isFrozen = false");
-        page.clock().runFor(2_000);
+        page.unrouteAll();
         assertThat(page.locator("#notice")).isHidden();
     }
 

@@ -13,6 +13,7 @@ import dev.synod.server.rest.Browser.Look;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -292,5 +293,30 @@ class DiagramInBrowserTest {
         assertThat(page.evaluate("document.documentElement.scrollWidth - innerWidth")).isEqualTo(0);
         assertThat(Browser.seriousFaults(page)).isEqualTo(List.of());
         Browser.picture(page, look + "-diagram");
+    }
+
+    @Test
+    void anEventHasItsCausesAlsoIfOnlyMatchesAreDrawn() {
+        var page = open("&show=found&find=order.paid&event=" + paid, Look.LIGHT);
+
+        assertThat(panel(page)).containsText("Happened before 1");
+        assertThat(panel(page)).containsText("among the 3 loaded events");
+
+        panel(page).locator(".is-before button").click();
+        assertThat(panel(page).locator(".diagram-chosen")).containsText("order.placed");
+        assertThat(page.getByLabel("only these")).not().isChecked();
+    }
+
+    @Test
+    void aSearchSaysThatOlderEventsAreNotLoaded() {
+        var session = http.session();
+        var many = String.join(",", Collections.nCopies(500, event(session, "tick", "k", "")));
+        for (int batch = 0; batch < 5; batch++) {
+            http.post("/v1/topics/" + topic + "/events", "[" + many + "]").is(201);
+        }
+
+        var page = open("&find=order.paid", Look.LIGHT);
+
+        assertThat(page.locator(".diagram-found")).containsText("0 found in the newest 2,000 events");
     }
 }

@@ -234,9 +234,9 @@ public final class SynodCli {
                 var scheme = String.valueOf(url.getScheme()).toLowerCase(Locale.ROOT);
                 boolean isHttp = scheme.equals("http") || scheme.equals("https");
                 if (isHttp && url.getHost() != null && url.getPort() <= 65_535) {
-                    if (!url.getPath().matches("/?")) {
-                        throw new TypeConversionException("'" + text + "' has a path, but an instance has an address of"
-                                + " its own. Write for example http://localhost:7171");
+                    if (url.getPath().matches(".*/v1(/.*)?")) {
+                        throw new TypeConversionException("'" + text + "' has a path of the API. Write for example"
+                                + " http://localhost:7171, or https://shop.example/actuator/synoddashboard");
                     }
                     return url;
                 }

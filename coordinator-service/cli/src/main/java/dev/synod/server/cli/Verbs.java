@@ -1,6 +1,7 @@
 package dev.synod.server.cli;
 
 import dev.synod.server.cli.bench.BenchCommand;
+import dev.synod.server.cli.command.DeadLettersCommand;
 import dev.synod.server.cli.command.ElectionsCommand;
 import dev.synod.server.cli.command.EventsCommand;
 import dev.synod.server.cli.command.FoundCommand;
@@ -53,6 +54,7 @@ record Verbs(SnapshotTools backups, TokenTools tokens) implements CommandLine.IF
         classes.put("topics", TopicsCommand.class);
         classes.put("events", EventsCommand.class);
         classes.put("listeners", ListenersCommand.class);
+        classes.put("dead-letters", DeadLettersCommand.class);
         classes.put("publish", PublishCommand.class);
         classes.put("lock", LockCommand.class);
         classes.put("lead", LeadCommand.class);

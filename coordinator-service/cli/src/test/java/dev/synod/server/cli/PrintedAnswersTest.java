@@ -239,11 +239,18 @@ class PrintedAnswersTest {
         assertThat(instance.run("locks", "break", "ledger", "--reason=it hangs").exitCode()).isEqualTo(exitCode);
     }
 
-    /** It would ask https://ops/v1, whichever cluster that is. */
     @Test
-    void anAddressWithAPathIsRefused() {
-        assertThat(instance.run("status", "--url=https://ops/synod-a").exitCode()).isEqualTo(2);
+    void anAddressWithAPathOfTheApiIsRefused() {
+        assertThat(instance.run("status", "--url=https://ops/v1/locks").exitCode()).isEqualTo(2);
         assertThat(instance.requests()).isEmpty();
+    }
+
+    /** Without its path, the address may be that of another cluster. */
+    @Test
+    void anyOtherPathIsKept() {
+        instance.run("status", "--url=" + instance.url() + "/synod-a/");
+
+        assertThat(instance.requests()).first().asString().startsWith("GET /synod-a/v1/cluster");
     }
 
     @Test

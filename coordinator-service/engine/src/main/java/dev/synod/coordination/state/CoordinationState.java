@@ -516,6 +516,11 @@ public final class CoordinationState {
         return names.beginningLike(new NameUse(kind, prefix, ""));
     }
 
+    /** Returns all granted uses of a kind. */
+    public List<NameUse.By> uses(NameUse.Kind kind) {
+        return names.granted(kind);
+    }
+
     public boolean isOpen(SessionId id) {
         return sessions.find(id).isPresent();
     }

@@ -141,6 +141,15 @@ final class NameTable implements StateSection {
                 .map(Entry::seen);
     }
 
+    List<NameUse.By> granted(NameUse.Kind kind) {
+        var first = new NameUse(kind, "0", ""); // no name comes before this one
+        return entries.tailSet(new Entry(BEFORE_ALL, first, true)).stream()
+                .takeWhile(entry -> entry.use().kind() == kind)
+                .filter(Entry::isGranted)
+                .map(Entry::seen)
+                .toList();
+    }
+
     /** Returns what the session means by the name of this use, unless it was refused. */
     Optional<String> granted(SessionId session, NameUse like) {
         return Optional.ofNullable(of(session).get(like)).filter(Entry::isGranted).map(entry -> entry.use().value());

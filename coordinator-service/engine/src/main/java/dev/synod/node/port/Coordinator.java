@@ -82,6 +82,11 @@ public interface Coordinator {
         return Optional.empty();
     }
 
+    /** The last outages of that database that are over, by the clock that shows {@code now}. */
+    default List<Outage> databaseOutages(Instant now) {
+        return List.of();
+    }
+
     /** The last position that it has applied. */
     Position applied();
 }

@@ -35,6 +35,14 @@ public final class ApplicationProblems {
                 .forEach(ends -> found.add(ending(ends, viewer)));
         found.addAll(NameProblems.of(facts.names(), viewer));
         found.addAll(CursorProblems.of(facts.behind(), facts.hasArchive(), viewer));
+        facts.letters().forEach((keeper, letters) -> {
+            if (viewer.mayRead(Subject.Kind.topic, keeper.topic().text())) {
+                found.addAll(letters.problems(keeper, viewer));
+            }
+        });
+        facts.withoutCursor().stream()
+                .filter(listener -> viewer.mayRead(Subject.Kind.election, ApplicationFacts.LISTENER + listener))
+                .forEach(listener -> found.add(CursorProblems.withoutCursor(listener)));
         if (100L * facts.topics().topics() >= (long) MANY_TOPICS * facts.topics().limit()) {
             found.add(manyTopics(facts.topics()));
         }

@@ -32,6 +32,9 @@ public final class CursorProblems {
 
     private static Optional<Item> of(CursorView cursor, boolean hasArchive, Viewer viewer) {
         var unread = cursor.unread();
+        if (isKeeper(cursor) && !unread.fillsPart()) {
+            return Optional.empty(); // it is behind while dead letters wait, which are a problem of their own
+        }
         String failure = cursor.failing().map(failing -> describe(failing, viewer)).orElse("");
         if (unread.fillsPart()) {
             return item(FULL, describeFull(cursor) + failure, remedy(cursor), cursor);
@@ -49,6 +52,23 @@ public final class CursorProblems {
         return cursor.holds() && (unread.usedRatio() >= MUCH || isOld)
                 ? item("listener-behind", describe(cursor, viewer), remedy(cursor), cursor)
                 : Optional.empty();
+    }
+
+    private static boolean isKeeper(CursorView cursor) {
+        return cursor.consumer().equals(DeadLetterFacts.KEEPER)
+                || cursor.consumer().equals(DeadLetterFacts.KEEPER_OF_MARKS);
+    }
+
+    /** Returns the problem of a listener that runs, and has no cursor. */
+    static Item withoutCursor(String listener) {
+        return new Item(
+                "listener-stopped",
+                Severity.warning,
+                "Listener " + listener + " runs but processes nothing, because it has no cursor.",
+                Optional.of("If the cursor was deleted: synod listeners move TOPIC " + listener + " SEQUENCE --create."
+                        + " Else read the log of its leader."),
+                Optional.of(new Subject(Subject.Kind.election, ApplicationFacts.LISTENER + listener)),
+                Optional.of(listener));
     }
 
     private static Optional<Item> lost(CursorView cursor) {
@@ -88,6 +108,9 @@ public final class CursorProblems {
 
     /** Says what an operator can do about a listener that does not get on. */
     public static String remedy(CursorView cursor) {
+        if (isKeeper(cursor)) {
+            return "Deliver the oldest dead letters again, or drop them. synod dead-letters lists them";
+        }
         return "Repair or start the listener. To pass over its next event: " + command("skip", cursor)
                 + ". If it is gone for good: " + command("delete", cursor);
     }
@@ -99,6 +122,7 @@ public final class CursorProblems {
     private static Optional<Item> item(String code, String text, String remedy, CursorView cursor) {
         var severity = code.equals(FULL) ? Severity.error : Severity.warning;
         var about = new Subject(Subject.Kind.topic, cursor.topic().text());
-        return Optional.of(new Item(code, severity, text, Optional.of(remedy), Optional.of(about)));
+        return Optional.of(new Item(
+                code, severity, text, Optional.of(remedy), Optional.of(about), Optional.of(cursor.consumer().text())));
     }
 }

@@ -9,6 +9,7 @@ import dev.synod.coordination.ScheduleView;
 import dev.synod.coordination.ScheduleView.Cause;
 import dev.synod.coordination.ScheduleView.Gap;
 import dev.synod.coordination.state.CoordinationState;
+import dev.synod.node.port.Outage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -39,11 +40,15 @@ public final class JobCalendar {
 
     private static final Duration MOST_GRACE = Duration.ofMinutes(1);
 
+    /** After an outage, instances need about this long for a new session and for their reports. */
+    private static final Duration RECOVERY = Duration.ofSeconds(10);
+
     private final JobHistory history;
     private final Optional<Timetable> timetable;
     private final Instant now;
     private final NavigableMap<Instant, RunView> runs = new TreeMap<>();
     private final List<Gap> gaps;
+    private final List<Outage> outages;
 
     /** Nothing is known of the firings up to this time. */
     private final Instant begin;
@@ -51,7 +56,8 @@ public final class JobCalendar {
     /** That of the schedule before this one. Its missed firings are shown, but only a request makes them up. */
     private final Optional<JobCalendar> before;
 
-    JobCalendar(JobHistory history, Timetable.Cron cron, Instant now) {
+    JobCalendar(JobHistory history, Timetable.Cron cron, Instant now, List<Outage> outages) {
+        this.outages = outages;
         this.history = history;
         this.now = now;
         timetable = history.schedule().flatMap(ScheduleView::text).flatMap(text -> Timetable.read(text, cron));
@@ -63,7 +69,7 @@ public final class JobCalendar {
                 .toList();
         Instant since = history.schedule().map(ScheduleView::since).orElse(now);
         begin = later(since, history.forgottenThrough().orElse(since));
-        before = history.withEarlierSchedule().map(earlier -> new JobCalendar(earlier, cron, now));
+        before = history.withEarlierSchedule().map(earlier -> new JobCalendar(earlier, cron, now, outages));
     }
 
     /** Returns the first jobs, with what {@link #recentlyMissed} needs. Runs on the node's event loop. */
@@ -224,7 +230,7 @@ public final class JobCalendar {
         return missed(later(madeUpThrough, now.minus(DAY).minus(leeway())), now, RECENT).stream()
                 .filter(firing -> switch (cause(firing)) {
                     case paused, turned_off, still_running -> false;
-                    case no_instance, no_majority, not_claimed, schedule_changed -> true;
+                    case no_instance, no_majority, no_database, not_claimed, schedule_changed -> true;
                 })
                 .toList();
     }
@@ -281,6 +287,36 @@ public final class JobCalendar {
                 })
                 .orElseGet(() ->
                         inProgressAt(firing).isPresent() ? Firing.Cause.still_running : Firing.Cause.not_claimed);
+    }
+
+    /** Returns the cause for people. Only an instance that has seen an outage knows it, so that decides nothing. */
+    public Firing.Cause shownCause(Instant firing) {
+        var cause = cause(firing);
+        boolean isMeant = cause == Firing.Cause.paused || cause == Firing.Cause.turned_off;
+        return !isMeant && outageAt(firing).isPresent() ? Firing.Cause.no_database : cause;
+    }
+
+    Optional<Outage> outageAt(Instant time) {
+        return outages.stream().filter(outage -> isBetween(time, outage.from(), outage.until())).findFirst();
+    }
+
+    /** Returns whether the cluster may have learned of a run's end much later. */
+    public boolean mayHaveEndedEarlier(RunView run) {
+        return run.state() instanceof RunView.State.Abandoned
+                || run.endedAt().filter(end -> isJustAfterOutage(run.claimedAt(), end)).isPresent();
+    }
+
+    private boolean isJustAfterOutage(Instant begun, Instant end) {
+        var ofAll = gaps.stream()
+                .filter(gap -> !gap.lasts() && (gap.cause() == Cause.NO_MAJORITY || gap.cause() == Cause.NO_INSTANCE))
+                .map(gap -> new Outage(gap.from(), gap.until()));
+        return Stream.concat(outages.stream(), ofAll)
+                .anyMatch(outage -> begun.isBefore(outage.until().minus(LEAST_GRACE))
+                        && isBetween(end, outage.until().minus(RECOVERY), outage.until()));
+    }
+
+    private static boolean isBetween(Instant time, Instant from, Instant endOfOutage) {
+        return time.isAfter(from) && time.isBefore(endOfOutage.plus(RECOVERY));
     }
 
     /** Returns a time in which the job could not run, and in which its scheduler may have called for this firing. */

@@ -264,7 +264,7 @@ public final class JobReasons {
                         ? " since " + viewer.at(known.from())
                         : " from " + viewer.at(known.from()) + " until " + viewer.at(known.until()))
                 .orElse("");
-        return switch (calendar.cause(due)) {
+        return switch (calendar.shownCause(due)) {
             case paused -> {
                 add("was-paused", "The job was paused" + time + pauseAt(due).map(by -> ", by " + by).orElse("") + ".");
                 yield "it was paused";
@@ -288,6 +288,12 @@ public final class JobReasons {
             case no_majority -> {
                 add("no-majority", "The cluster lost its president, and decided nothing" + time + ".");
                 yield "the cluster had no majority";
+            }
+            case no_database -> {
+                var outage = calendar.outageAt(due).orElseThrow();
+                add("no-database", "The database did not answer from " + viewer.at(outage.from()) + " until "
+                        + viewer.at(outage.until()) + ".");
+                yield "the database did not answer";
             }
             case still_running -> {
                 explainInTheWay(calendar.inProgressAt(due).orElseThrow());

@@ -67,7 +67,7 @@ public final class NameProblems {
                         + ": the application " + first.use().value() + " uses it, in session " + first.session() + ".";
     }
 
-    private static Subject subject(NameUse use) {
+    static Subject subject(NameUse use) {
         return new Subject(
                 switch (use.kind()) {
                     case JOB, SCHEDULE, UNSCHEDULED, CUMULATIVE -> Subject.Kind.job;

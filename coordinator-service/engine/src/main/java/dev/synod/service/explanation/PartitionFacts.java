@@ -131,7 +131,8 @@ public final class PartitionFacts {
             var place = token.isPresent() ? Optional.<Integer>empty() : Optional.of(++waiting);
             instances.computeIfAbsent(candidate.session(), session -> instance(session, Optional.empty()))
                     .claims()
-                    .add(new KeyClaim(key, candidate.candidate().text(), token, place));
+                    .add(new KeyClaim(
+                            key, candidate.candidate().text(), token, place, KeyClaim.textIn(candidate.value())));
             note(key + " " + candidate.candidate() + " " + election.position().number());
         }
     }

@@ -147,14 +147,23 @@ public final class PartitionProblems {
     /** Names the keys that have a cause, with the cause of the first; empty if none has one. */
     private Optional<String> describe(List<KeyFiringView> keys, Function<KeyFiringView, Optional<String>> cause) {
         var concerned = keys.stream().filter(key -> cause.apply(key).isPresent()).toList();
-        var names = concerned.stream().limit(MOST_NAMED).map(KeyFiringView::key).collect(Collectors.joining(", "));
+        var names = concerned.stream().limit(MOST_NAMED).map(this::shown).collect(Collectors.joining(", "));
         var more = concerned.size() > MOST_NAMED ? " and " + (concerned.size() - MOST_NAMED) + " more." : ".";
         return concerned.stream().findFirst().map(first -> counted(concerned.size(), "key") + " of " + group.group()
                 + ": " + names + more
                 + cause.apply(first)
                         .filter(text -> !text.isEmpty())
-                        .map(text -> " For " + first.key() + ": " + text)
+                        .map(text -> " For " + shown(first) + ": " + text)
                         .orElse(""));
+    }
+
+    private String shown(KeyFiringView key) {
+        return group.instances().stream()
+                .flatMap(instance -> instance.claims().stream())
+                .filter(claim -> claim.key().equals(key.key()))
+                .findFirst()
+                .map(KeyClaim::shown)
+                .orElse(key.key());
     }
 
     private void add(String code, String text, String remedy) {

@@ -99,7 +99,7 @@ public final class PartitionReasons {
     }
 
     private static String named(List<KeyClaim> claims) {
-        var first = claims.stream().limit(MOST_NAMED).map(KeyClaim::key).toList();
+        var first = claims.stream().limit(MOST_NAMED).map(KeyClaim::shown).toList();
         return counted(claims.size(), "key") + ": " + String.join(", ", first)
                 + (claims.size() > MOST_NAMED ? " and " + (claims.size() - MOST_NAMED) + " more" : "");
     }

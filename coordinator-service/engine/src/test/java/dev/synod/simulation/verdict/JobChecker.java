@@ -122,6 +122,7 @@ final class JobChecker {
             case schedule_changed -> truth.isOfDeployment(due);
             case no_instance -> !hadInstance && !wasOff(due, truth);
             case no_majority -> isPresidencyNext(due);
+            case no_database -> wasDatabaseSilent.test(due);
             case not_claimed -> !truth.paused.surely(due) && !truth.running.surely(due) && truth.declared.possibly(due);
         };
     }

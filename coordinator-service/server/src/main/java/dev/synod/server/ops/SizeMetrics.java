@@ -1,6 +1,7 @@
 package dev.synod.server.ops;
 
 import dev.synod.api.LongestWaits;
+import dev.synod.api.operator.Checkup;
 import dev.synod.coordination.CursorLags;
 import dev.synod.coordination.state.StateSizes;
 import dev.synod.node.port.Answer;
@@ -9,6 +10,7 @@ import dev.synod.service.explanation.JobClock;
 import dev.synod.service.explanation.JobProblems;
 import dev.synod.service.explanation.Viewer;
 import dev.synod.service.explanation.WaitFacts;
+import dev.synod.service.explanation.WorkGauges;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -19,15 +21,17 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /**
  * Shows how many entries of each kind the replicated state has, as this node has applied it, the longest wait
- * for a lock, the {@link CursorMetrics} and the {@link JobMetrics}. Each scrape counts them once.
+ * for a lock, the memory of unread events, and the {@link WorkGauges}. Each scrape counts them once.
  */
 public final class SizeMetrics implements MeterBinder {
 
@@ -55,14 +59,13 @@ public final class SizeMetrics implements MeterBinder {
         var all = MetricSnapshots.builder();
         var counted = node.readLocally(state -> new Counted(
                 state.sizes(),
-                state.lags(CursorMetrics.MOST),
+                state.lags(WorkGauges.MOST_CURSORS),
                 JobProblems.Facts.of(state),
                 WaitFacts.of(state, Optional.empty())));
         try {
             if (counted.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS) instanceof Answer.Done<Counted> done) {
                 all.metricSnapshot(entries(done.value().sizes()));
-                new CursorMetrics(done.value().lags(), Instant.now()).gauges().forEach(all::metricSnapshot);
-                JobMetrics.of(done.value().jobs(), clock).gauges().forEach(all::metricSnapshot);
+                gauges(done.value()).map(SizeMetrics::snapshot).forEach(all::metricSnapshot);
                 all.metricSnapshot(longestWait(done.value().waits()));
             }
         } catch (TimeoutException | ExecutionException busyOrEnded) {
@@ -73,10 +76,36 @@ public final class SizeMetrics implements MeterBinder {
         return all.build();
     }
 
+    private Stream<Checkup.Gauge> gauges(Counted counted) {
+        var lags = counted.lags();
+        var unread = List.of(
+                one("synod_unread_bytes", "memory of the unread events that counts against their share", lags.bytes()),
+                one("synod_unread_limit_bytes", "the share of all topics' unread events", lags.share()));
+        return Stream.of(
+                        unread,
+                        WorkGauges.ofCursors(lags.cursors(), clock.instant()),
+                        WorkGauges.ofJobs(counted.jobs(), clock, _ -> true))
+                .flatMap(List::stream);
+    }
+
+    private static Checkup.Gauge one(String name, String help, long value) {
+        return new Checkup.Gauge(name, help, List.of(new Checkup.Series(Map.of(), 1_000 * value)));
+    }
+
+    private static MetricSnapshot snapshot(Checkup.Gauge gauge) {
+        var snapshot = GaugeSnapshot.builder().name(gauge.name()).help(gauge.help());
+        for (var series : gauge.series()) {
+            var labels = Labels.builder();
+            series.labels().forEach(labels::label);
+            snapshot.dataPoint(GaugeDataPointSnapshot.builder().labels(labels.build()).value(series.value()).build());
+        }
+        return snapshot.build();
+    }
+
     private MetricSnapshot longestWait(WaitFacts waits) {
         var now = clock.instant();
         var longest = waits.longest(1, new Viewer(now, Viewer.ReadAccess.ALL)).waits().stream().findFirst();
-        double seconds = JobMetrics.seconds(longest.map(LongestWaits.TimedWait::since).orElse(now), now);
+        double seconds = WorkGauges.millis(longest.map(LongestWaits.TimedWait::since).orElse(now), now) / 1e3;
         return GaugeSnapshot.builder()
                 .name("synod_locks_longest_wait_seconds")
                 .help("how long the oldest request in the queue of any lock has waited so far")

@@ -7,13 +7,15 @@ import dev.synod.api.ElectionPage;
 import dev.synod.api.ProblemType;
 import dev.synod.api.TransferLeadRequest;
 import dev.synod.api.Vacancy;
-import dev.synod.server.rest.http.AcceptsListingParameters;
+import dev.synod.api.operator.OperatorRoute;
 import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.AnswerSize;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.ApiParameter;
 import dev.synod.server.rest.http.ClientConnection;
+import dev.synod.server.rest.http.LargeRead;
 import dev.synod.server.rest.http.MediaTypes;
+import dev.synod.server.rest.http.OperatorEndpoints;
 import dev.synod.server.rest.http.Reply;
 import dev.synod.server.rest.http.RequestContexts;
 import dev.synod.server.rest.http.RestRequest;
@@ -43,6 +45,7 @@ import tools.jackson.databind.json.JsonMapper;
 @RequestMapping("/v1/elections")
 class ElectionController {
 
+    private final OperatorEndpoints operators;
     private final ElectionService elections;
     private final RequestContexts contexts;
     private final StreamReplies streams;
@@ -50,11 +53,13 @@ class ElectionController {
     private final UnreadAnswers unread;
 
     ElectionController(
+            OperatorEndpoints operators,
             ElectionService elections,
             RequestContexts contexts,
             StreamReplies streams,
             JsonMapper mapper,
             UnreadAnswers unread) {
+        this.operators = operators;
         this.elections = elections;
         this.contexts = contexts;
         this.streams = streams;
@@ -63,11 +68,20 @@ class ElectionController {
     }
 
     @GetMapping(produces = MediaTypes.JSON)
-    @AcceptsListingParameters
+    @LargeRead
+    @AcceptsParameters({
+        ApiParameter.PREFIX,
+        ApiParameter.SEARCH,
+        ApiParameter.SORT,
+        ApiParameter.LIMIT,
+        ApiParameter.AFTER,
+        ApiParameter.KEYS,
+        ApiParameter.CONSISTENCY
+    })
     @RequiresRight(value = Operation.READ_ELECTIONS, to = RequiresRight.Scope.WHOLE_PREFIX)
     @ApiOperation(description = "Lists the elections that have candidates, by name.", body = ElectionPage.class)
-    Result<ElectionPage> list(RestRequest request) {
-        return elections.elections(RequestContexts.page(request), contexts.of(request));
+    Result<?> list(RestRequest request) {
+        return operators.serve(OperatorRoute.ELECTIONS, request);
     }
 
     @PutMapping(path = "/{election}/candidates/{candidate}", consumes = MediaTypes.JSON, produces = MediaTypes.JSON)
@@ -113,12 +127,8 @@ class ElectionController {
                     "Shows an election. With `wait`: after the next change of leader, or unchanged if none came in "
                             + "time.",
             body = Election.class)
-    Result<Election> show(@PathVariable String election, RestRequest request) {
-        return elections.election(
-                election,
-                ApiParameter.AFTER_POSITION.in(request),
-                ApiParameter.WAIT.in(request),
-                contexts.of(request));
+    Result<?> show(@PathVariable String election, RestRequest request) {
+        return operators.serve(OperatorRoute.ELECTION, request, election);
     }
 
     @GetMapping(path = "/{election}/vacancy", produces = MediaTypes.JSON)
@@ -147,14 +157,15 @@ class ElectionController {
     }
 
     @PostMapping(path = "/{election}/transfer", consumes = MediaTypes.JSON, produces = MediaTypes.JSON)
+    @AcceptsParameters(ApiParameter.USER)
     @RequiresRight(Operation.TRANSFER_LEADS)
     @ApiOperation(
             description = "Makes another candidate the leader.",
             body = Election.class,
             problems = ProblemType.NO_SUCH_CANDIDATE)
-    Result<Election> transfer(
+    Result<?> transfer(
             @PathVariable String election, @RequestBody TransferLeadRequest body, RestRequest request) {
-        return elections.transfer(election, body, request.caller().name(), contexts.of(request));
+        return operators.serveWithBody(OperatorRoute.TRANSFER_LEAD, request, election, body);
     }
 
     /**

@@ -3,17 +3,18 @@ package dev.synod.server.rest;
 import dev.synod.api.Explanation;
 import dev.synod.api.LongestWaits;
 import dev.synod.api.ProblemList;
+import dev.synod.api.operator.ApplicationWork;
+import dev.synod.api.operator.Checkup;
+import dev.synod.api.operator.OperatorRoute;
 import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.ApiParameter;
 import dev.synod.server.rest.http.LargeRead;
 import dev.synod.server.rest.http.MediaTypes;
-import dev.synod.server.rest.http.RequestContexts;
+import dev.synod.server.rest.http.OperatorEndpoints;
 import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
-import dev.synod.service.ExplanationService;
-import dev.synod.service.ProblemService;
 import dev.synod.service.Result;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -25,14 +26,10 @@ import org.springframework.web.bind.annotation.RequestMapping;
 @RequestMapping(path = "/v1", produces = MediaTypes.JSON)
 class ExplanationController {
 
-    private final ExplanationService explanations;
-    private final ProblemService problems;
-    private final RequestContexts contexts;
+    private final OperatorEndpoints operators;
 
-    ExplanationController(ExplanationService explanations, ProblemService problems, RequestContexts contexts) {
-        this.explanations = explanations;
-        this.problems = problems;
-        this.contexts = contexts;
+    ExplanationController(OperatorEndpoints operators) {
+        this.operators = operators;
     }
 
     @GetMapping("/problems")
@@ -43,8 +40,34 @@ class ExplanationController {
                     + "read. Only the president knows which sessions will end soon.",
             body = ProblemList.class,
             requires = ApiOperation.Requirement.NOTHING)
-    Result<ProblemList> problems(RestRequest request) {
-        return problems.problems(request.caller()::mayRead, contexts.of(request));
+    Result<?> problems(RestRequest request) {
+        return operators.serve(OperatorRoute.PROBLEMS, request);
+    }
+
+    @GetMapping("/checkup")
+    @LargeRead
+    @AcceptsParameters(ApiParameter.APPLICATION)
+    @RequiresRight(value = Operation.OPEN_SESSIONS, to = RequiresRight.Scope.ANY_NAME)
+    @ApiOperation(
+            description = "Lists the problems and gauges that an application reports about itself. Leaves out what "
+                    + "the caller may not read, and the jobs, elections and listeners that only other applications "
+                    + "use.",
+            body = Checkup.class)
+    Result<?> checkup(RestRequest request) {
+        return operators.serve(OperatorRoute.CHECKUP, request);
+    }
+
+    @GetMapping("/work")
+    @LargeRead
+    @AcceptsParameters(ApiParameter.APPLICATION)
+    @RequiresRight(value = Operation.OPEN_SESSIONS, to = RequiresRight.Scope.ANY_NAME)
+    @ApiOperation(
+            description = "Lists the jobs with their newest firings, the first 1,000 cursors and the partitions that "
+                    + "the checkup of an application looks at.",
+            body = ApplicationWork.class,
+            requires = ApiOperation.Requirement.NOTHING)
+    Result<?> work(RestRequest request) {
+        return operators.serve(OperatorRoute.WORK, request);
     }
 
     @GetMapping("/waits")
@@ -56,12 +79,8 @@ class ExplanationController {
                     + "longest first. Leaves out the locks that the caller may not read.",
             body = LongestWaits.class,
             requires = ApiOperation.Requirement.NOTHING)
-    Result<LongestWaits> waits(RestRequest request) {
-        return explanations.waits(
-                ApiParameter.WAITING_SESSION.in(request),
-                ApiParameter.LIMIT.in(request),
-                request.caller()::mayRead,
-                contexts.of(request));
+    Result<?> waits(RestRequest request) {
+        return operators.serve(OperatorRoute.WAITS, request);
     }
 
     @GetMapping("/locks/{lock}/explanation")
@@ -72,8 +91,8 @@ class ExplanationController {
             description = "Explains why a lock is not free: who holds it since when, and what the holder waits for.",
             body = Explanation.class,
             requires = ApiOperation.Requirement.NOTHING)
-    Result<Explanation> lock(@PathVariable String lock, RestRequest request) {
-        return explanations.lock(lock, request.caller()::mayRead, contexts.of(request));
+    Result<?> lock(@PathVariable String lock, RestRequest request) {
+        return operators.serve(OperatorRoute.WHY_LOCK, request, lock);
     }
 
     @GetMapping("/elections/{election}/explanation")
@@ -84,8 +103,8 @@ class ExplanationController {
             description = "Explains who leads an election, how it came to that, and why no other candidate leads.",
             body = Explanation.class,
             requires = ApiOperation.Requirement.NOTHING)
-    Result<Explanation> election(@PathVariable String election, RestRequest request) {
-        return explanations.election(election, request.caller()::mayRead, contexts.of(request));
+    Result<?> election(@PathVariable String election, RestRequest request) {
+        return operators.serve(OperatorRoute.WHY_ELECTION, request, election);
     }
 
     @GetMapping("/jobs/{job}/explanation")
@@ -97,8 +116,7 @@ class ExplanationController {
                     + "Without `firing`: for its newest run.",
             body = Explanation.class,
             requires = ApiOperation.Requirement.NOTHING)
-    Result<Explanation> job(@PathVariable String job, RestRequest request) {
-        return explanations.job(
-                job, ApiParameter.FIRING.in(request), request.caller()::mayRead, contexts.of(request));
+    Result<?> job(@PathVariable String job, RestRequest request) {
+        return operators.serve(OperatorRoute.WHY_JOB, request, job);
     }
 }

@@ -9,16 +9,17 @@ import dev.synod.api.JobPage;
 import dev.synod.api.ProblemType;
 import dev.synod.api.RunRequest;
 import dev.synod.api.StartRunRequest;
+import dev.synod.api.operator.OperatorRoute;
 import dev.synod.server.rest.http.AcceptsListingParameters;
 import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.ApiParameter;
 import dev.synod.server.rest.http.MediaTypes;
+import dev.synod.server.rest.http.OperatorEndpoints;
 import dev.synod.server.rest.http.RequestContexts;
 import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
-import dev.synod.service.HungCallService;
 import dev.synod.service.JobService;
 import dev.synod.service.Result;
 import org.springframework.stereotype.Controller;
@@ -34,13 +35,13 @@ import org.springframework.web.bind.annotation.RequestMapping;
 @RequestMapping("/v1/jobs")
 class JobController {
 
+    private final OperatorEndpoints operators;
     private final JobService jobs;
-    private final HungCallService hung;
     private final RequestContexts contexts;
 
-    JobController(JobService jobs, HungCallService hung, RequestContexts contexts) {
+    JobController(OperatorEndpoints operators, JobService jobs, RequestContexts contexts) {
+        this.operators = operators;
         this.jobs = jobs;
-        this.hung = hung;
         this.contexts = contexts;
     }
 
@@ -49,8 +50,8 @@ class JobController {
     @RequiresRight(value = Operation.READ_JOBS, to = RequiresRight.Scope.WHOLE_PREFIX)
     @ApiOperation(
             description = "Lists the jobs that have stored runs, a schedule or a pause, by name.", body = JobPage.class)
-    Result<JobPage> jobs(RestRequest request) {
-        return jobs.jobs(RequestContexts.page(request), contexts.of(request));
+    Result<?> jobs(RestRequest request) {
+        return operators.serve(OperatorRoute.JOBS, request);
     }
 
     @GetMapping(path = "/{job}", produces = MediaTypes.JSON)
@@ -60,8 +61,8 @@ class JobController {
             description = "Shows a job: its schedule, its newest run, and whether firings are missing.",
             body = Job.class,
             problems = ProblemType.NOT_FOUND)
-    Result<Job> job(@PathVariable String job, RestRequest request) {
-        return jobs.job(job, contexts.of(request));
+    Result<?> job(@PathVariable String job, RestRequest request) {
+        return operators.serve(OperatorRoute.JOB, request, job);
     }
 
     @GetMapping(path = "/{job}/firings", produces = MediaTypes.JSON)
@@ -71,13 +72,12 @@ class JobController {
             description = "Lists the firings of a job that have a stored run, were missed or are requested, the "
                     + "newest first.",
             body = FiringPage.class)
-    Result<FiringPage> firings(@PathVariable String job, RestRequest request) {
-        return jobs.firings(
-                job, ApiParameter.LIMIT.in(request), ApiParameter.BEFORE.in(request), contexts.of(request));
+    Result<?> firings(@PathVariable String job, RestRequest request) {
+        return operators.serve(OperatorRoute.FIRINGS, request, job);
     }
 
     @PostMapping(path = "/{job}/run-requests", consumes = MediaTypes.JSON, produces = MediaTypes.JSON)
-    @AcceptsParameters(ApiParameter.IDEMPOTENCY_KEY)
+    @AcceptsParameters({ApiParameter.IDEMPOTENCY_KEY, ApiParameter.USER})
     @RequiresRight(Operation.RUN_JOBS)
     @ApiOperation(
             description = "Asks that one instance runs the job now, or one of its firings again. The request waits "
@@ -90,19 +90,19 @@ class JobController {
                 ProblemType.NOT_UPGRADED,
                 ProblemType.TOO_MANY_REQUESTS
             })
-    Result<RunRequest> requestRun(@PathVariable String job, @RequestBody StartRunRequest body, RestRequest request) {
-        var sender = new JobService.Sender(request.caller().name(), RequestContexts.idempotencyKey(request));
-        return jobs.request(job, body, sender, contexts.of(request));
+    Result<?> requestRun(@PathVariable String job, @RequestBody StartRunRequest body, RestRequest request) {
+        return operators.serveWithBody(OperatorRoute.RUN_JOB, request, job, body);
     }
 
     @DeleteMapping("/{job}/run-requests/{firing}")
+    @AcceptsParameters(ApiParameter.USER)
     @RequiresRight(Operation.RUN_JOBS)
     @ApiOperation(
             description = "Cancels the request or retry that waits for a firing. Succeeds also if there is none.",
             status = 204,
             problems = ProblemType.NOT_UPGRADED)
-    Result<Result.Done> cancelRun(@PathVariable String job, @PathVariable String firing, RestRequest request) {
-        return jobs.cancel(job, firing, request.caller().name(), contexts.of(request));
+    Result<?> cancelRun(@PathVariable String job, @PathVariable String firing, RestRequest request) {
+        return operators.serve(OperatorRoute.CANCEL_RUN, request, job, firing);
     }
 
     @GetMapping(path = "/{job}/due-runs", produces = MediaTypes.JSON)
@@ -124,6 +124,7 @@ class JobController {
     }
 
     @PostMapping(path = "/{job}/abort", consumes = MediaTypes.JSON, produces = MediaTypes.JSON)
+    @AcceptsParameters(ApiParameter.USER)
     @RequiresRight(Operation.ABORT_JOBS)
     @ApiOperation(
             description = "Tells the instances to interrupt the claimed runs of a job, and its calls that are reported "
@@ -131,7 +132,7 @@ class JobController {
                     + "retried, and the next run may begin beside that thread.",
             body = AbortedCalls.class,
             problems = {ProblemType.NOT_FOUND, ProblemType.NOT_UPGRADED, ProblemType.TOO_MANY_REQUESTS})
-    Result<AbortedCalls> abort(@PathVariable String job, @RequestBody AbortRequest body, RestRequest request) {
-        return hung.abort(job, body, request.caller().name(), contexts.of(request));
+    Result<?> abort(@PathVariable String job, @RequestBody AbortRequest body, RestRequest request) {
+        return operators.serveWithBody(OperatorRoute.ABORT_JOB, request, job, body);
     }
 }

@@ -3,18 +3,19 @@ package dev.synod.server.rest;
 import dev.synod.api.Lock;
 import dev.synod.api.LockPage;
 import dev.synod.api.ProblemType;
+import dev.synod.api.operator.OperatorRoute;
 import dev.synod.server.rest.http.AcceptsListingParameters;
 import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.ApiParameter;
 import dev.synod.server.rest.http.MediaTypes;
+import dev.synod.server.rest.http.OperatorEndpoints;
 import dev.synod.server.rest.http.RequestContexts;
 import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
 import dev.synod.service.Deferred;
 import dev.synod.service.LockService;
-import dev.synod.service.OperatorReason;
 import dev.synod.service.Result;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -27,10 +28,12 @@ import org.springframework.web.bind.annotation.RequestMapping;
 @RequestMapping("/v1/locks")
 class LockController {
 
+    private final OperatorEndpoints operators;
     private final LockService locks;
     private final RequestContexts contexts;
 
-    LockController(LockService locks, RequestContexts contexts) {
+    LockController(OperatorEndpoints operators, LockService locks, RequestContexts contexts) {
+        this.operators = operators;
         this.locks = locks;
         this.contexts = contexts;
     }
@@ -39,8 +42,8 @@ class LockController {
     @AcceptsListingParameters
     @RequiresRight(value = Operation.READ_LOCKS, to = RequiresRight.Scope.WHOLE_PREFIX)
     @ApiOperation(description = "Lists the locks that have holders or waiting clients, by name.", body = LockPage.class)
-    Result<LockPage> list(RestRequest request) {
-        return locks.locks(RequestContexts.page(request), contexts.of(request));
+    Result<?> list(RestRequest request) {
+        return operators.serve(OperatorRoute.LOCKS, request);
     }
 
     @GetMapping(path = "/{lock}", produces = MediaTypes.JSON)
@@ -63,15 +66,14 @@ class LockController {
     }
 
     @DeleteMapping("/{lock}")
-    @AcceptsParameters({ApiParameter.FENCING_TOKEN, ApiParameter.REASON})
+    @AcceptsParameters({ApiParameter.FENCING_TOKEN, ApiParameter.REASON, ApiParameter.USER})
     @RequiresRight(Operation.BREAK_LOCKS)
     @ApiOperation(
             description = "Breaks a lock: its holders lose it, but keep their sessions. For operators."
                     + " With a fencing token: only if a holder has it.",
             status = 204,
             problems = {ProblemType.NOT_UPGRADED, ProblemType.STALE_FENCING_TOKEN})
-    Result<Result.Done> breakLock(@PathVariable String lock, RestRequest request) {
-        var reason = new OperatorReason(request.caller().name(), ApiParameter.REASON.in(request));
-        return locks.breakLock(lock, ApiParameter.FENCING_TOKEN.in(request), reason, contexts.of(request));
+    Result<?> breakLock(@PathVariable String lock, RestRequest request) {
+        return operators.serve(OperatorRoute.BREAK_LOCK, request, lock);
     }
 }

@@ -1,5 +1,6 @@
 package dev.synod.server.rest;
 
+import dev.synod.dashboard.internal.WebJar;
 import java.io.IOException;
 import java.net.URI;
 import org.springframework.core.io.ClassPathResource;

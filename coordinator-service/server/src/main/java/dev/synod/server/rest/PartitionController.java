@@ -7,18 +7,19 @@ import dev.synod.api.PartitionGroup;
 import dev.synod.api.PartitionGroupPage;
 import dev.synod.api.PartitionNames;
 import dev.synod.api.ProblemType;
+import dev.synod.api.operator.OperatorRoute;
 import dev.synod.server.rest.http.AcceptsListingParameters;
 import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.ApiParameter;
 import dev.synod.server.rest.http.LargeRead;
 import dev.synod.server.rest.http.MediaTypes;
+import dev.synod.server.rest.http.OperatorEndpoints;
 import dev.synod.server.rest.http.RequestContexts;
 import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.security.Authorization;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
-import dev.synod.service.ExplanationService;
 import dev.synod.service.PartitionService;
 import dev.synod.service.Result;
 import org.springframework.stereotype.Controller;
@@ -33,13 +34,13 @@ import org.springframework.web.bind.annotation.RequestMapping;
 @RequestMapping(path = "/v1/partitions", produces = MediaTypes.JSON)
 class PartitionController {
 
+    private final OperatorEndpoints operators;
     private final PartitionService partitions;
-    private final ExplanationService explanations;
     private final RequestContexts contexts;
 
-    PartitionController(PartitionService partitions, ExplanationService explanations, RequestContexts contexts) {
+    PartitionController(OperatorEndpoints operators, PartitionService partitions, RequestContexts contexts) {
+        this.operators = operators;
         this.partitions = partitions;
-        this.explanations = explanations;
         this.contexts = contexts;
     }
 
@@ -49,8 +50,8 @@ class PartitionController {
     @ApiOperation(
             description = "Lists the groups of partitions that have members or owned keys, by name.",
             body = PartitionGroupPage.class)
-    Result<PartitionGroupPage> list(RestRequest request) {
-        return partitions.groups(RequestContexts.page(request), contexts.of(request));
+    Result<?> list(RestRequest request) {
+        return operators.serve(OperatorRoute.GROUPS, request);
     }
 
     @GetMapping("/{group}")
@@ -60,10 +61,9 @@ class PartitionController {
             description = "Shows who owns each key of a group, and who waits for it. With `wait`: after the next "
                     + "change, or unchanged if none came in time.",
             body = PartitionGroup.class)
-    Result<PartitionGroup> show(@PathVariable String group, RestRequest request) {
+    Result<?> show(@PathVariable String group, RestRequest request) {
         requireRight(group, request);
-        return partitions.group(
-                group, ApiParameter.AFTER_VERSION.in(request), ApiParameter.WAIT.in(request), contexts.of(request));
+        return operators.serve(OperatorRoute.GROUP, request, group);
     }
 
     @GetMapping("/{group}/explanation")
@@ -74,9 +74,9 @@ class PartitionController {
             description = "Explains who owns the keys of a group, which are moving, and why some have no owner.",
             body = Explanation.class,
             requires = ApiOperation.Requirement.NOTHING)
-    Result<Explanation> explain(@PathVariable String group, RestRequest request) {
+    Result<?> explain(@PathVariable String group, RestRequest request) {
         requireRight(group, request);
-        return explanations.partitions(group, request.caller()::mayRead, contexts.of(request));
+        return operators.serve(OperatorRoute.WHY_GROUP, request, group);
     }
 
     @PostMapping(path = "/{group}/methods/{method}/firings", consumes = MediaTypes.JSON)

@@ -4,19 +4,20 @@ import dev.synod.api.CommandsRequest;
 import dev.synod.api.clock.VectorClock;
 import dev.synod.api.event.BatchRequest;
 import dev.synod.api.event.PublishRequest;
+import dev.synod.node.port.ClusterAdministration;
 import dev.synod.node.port.Coordinator;
 import dev.synod.server.http.HeapLimits;
 import dev.synod.server.http.HttpConfiguration;
 import dev.synod.server.ops.Tracing;
 import dev.synod.server.rest.check.RequestChecks;
 import dev.synod.server.rest.cluster.ClusterApiConfiguration;
-import dev.synod.server.rest.cluster.ClusterSettings;
 import dev.synod.server.rest.event.BatchItemsDeserializer;
 import dev.synod.server.rest.event.EventApiConfiguration;
 import dev.synod.server.rest.event.RawJsonDeserializer;
 import dev.synod.server.rest.http.Dispatcher;
 import dev.synod.server.rest.http.EndpointTable;
 import dev.synod.server.rest.http.LockWaitMetrics;
+import dev.synod.server.rest.http.OperatorEndpoints;
 import dev.synod.server.rest.http.ReplyWriter;
 import dev.synod.server.rest.http.RequestCheck;
 import dev.synod.server.rest.http.RequestContexts;
@@ -26,13 +27,16 @@ import dev.synod.server.rest.http.UncachedJsonFactory;
 import dev.synod.server.rest.http.UnreadAnswers;
 import dev.synod.server.rest.http.WaitingRequests;
 import dev.synod.server.security.ApiSecurityConfiguration;
+import dev.synod.service.ClusterMapper;
+import dev.synod.service.ClusterSettings;
 import dev.synod.service.ElectionService;
-import dev.synod.service.ExplanationService;
+import dev.synod.service.EventService;
 import dev.synod.service.HungCallService;
 import dev.synod.service.JobService;
 import dev.synod.service.LockService;
 import dev.synod.service.NameService;
 import dev.synod.service.NodeClient;
+import dev.synod.service.OperatorService;
 import dev.synod.service.PartitionService;
 import dev.synod.service.ProblemService;
 import dev.synod.service.RunService;
@@ -113,14 +117,26 @@ public class RestConfiguration {
     }
 
     @Bean
-    ExplanationService explanations(NodeClient node, JobClock clock) {
-        return new ExplanationService(node, clock);
+    OperatorService operatorService(
+            NodeClient node,
+            JobClock clock,
+            EventService events,
+            ProblemService problems,
+            ClusterSettings settings,
+            ClusterAdministration coordinator) {
+        return new OperatorService(
+                node, clock, events, problems, () -> new ClusterMapper(settings, coordinator.status()).cluster());
+    }
+
+    @Bean
+    OperatorEndpoints operatorEndpoints(OperatorService service, RequestContexts contexts) {
+        return new OperatorEndpoints(service, contexts);
     }
 
     /** The applications' schedulers use the same parser. */
     @Bean
     JobClock jobClock(NodeClient node) {
-        return new JobClock(node.clock(InstantSource.system()), text -> CronExpression.parse(text)::next);
+        return node.jobClock(InstantSource.system(), text -> CronExpression.parse(text)::next);
     }
 
     @Bean

@@ -7,10 +7,12 @@ import dev.synod.api.PauseRequest;
 import dev.synod.api.ProblemType;
 import dev.synod.api.Run;
 import dev.synod.api.RunPage;
+import dev.synod.api.operator.OperatorRoute;
 import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.ApiParameter;
 import dev.synod.server.rest.http.MediaTypes;
+import dev.synod.server.rest.http.OperatorEndpoints;
 import dev.synod.server.rest.http.RequestContexts;
 import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.security.Operation;
@@ -31,10 +33,12 @@ import org.springframework.web.bind.annotation.RequestMapping;
 @RequestMapping("/v1/jobs")
 class RunController {
 
+    private final OperatorEndpoints operators;
     private final RunService runs;
     private final RequestContexts contexts;
 
-    RunController(RunService runs, RequestContexts contexts) {
+    RunController(OperatorEndpoints operators, RunService runs, RequestContexts contexts) {
+        this.operators = operators;
         this.runs = runs;
         this.contexts = contexts;
     }
@@ -46,26 +50,28 @@ class RunController {
                     + "the newest that it had are not run again. Succeeds also if there is no such job.",
             status = 204,
             problems = ProblemType.ALREADY_CLAIMED)
-    Result<Result.Done> delete(@PathVariable String job, RestRequest request) {
-        return runs.delete(job, contexts.of(request));
+    Result<?> delete(@PathVariable String job, RestRequest request) {
+        return operators.serve(OperatorRoute.DELETE_JOB, request, job);
     }
 
     @PutMapping(path = "/{job}/pause", consumes = MediaTypes.JSON, produces = MediaTypes.JSON)
+    @AcceptsParameters(ApiParameter.USER)
     @RequiresRight(Operation.PAUSE_JOBS)
     @ApiOperation(
             description = "Pauses a job in the whole cluster: until it is resumed, claims of its runs are refused with "
                     + "the reason. Runs that are claimed already go on. Another reason replaces the one before.",
             body = JobPause.class,
             problems = ProblemType.TOO_MANY_REQUESTS)
-    Result<JobPause> pause(@PathVariable String job, @RequestBody PauseRequest body, RestRequest request) {
-        return runs.pause(job, body, request.caller().name(), contexts.of(request));
+    Result<?> pause(@PathVariable String job, @RequestBody PauseRequest body, RestRequest request) {
+        return operators.serveWithBody(OperatorRoute.PAUSE_JOB, request, job, body);
     }
 
     @DeleteMapping("/{job}/pause")
+    @AcceptsParameters(ApiParameter.USER)
     @RequiresRight(Operation.PAUSE_JOBS)
     @ApiOperation(description = "Resumes a paused job. Succeeds also if it is not paused.", status = 204)
-    Result<Result.Done> resume(@PathVariable String job, RestRequest request) {
-        return runs.resume(job, request.caller().name(), contexts.of(request));
+    Result<?> resume(@PathVariable String job, RestRequest request) {
+        return operators.serve(OperatorRoute.RESUME_JOB, request, job);
     }
 
     @PutMapping(path = "/{job}/runs/{firing}", consumes = MediaTypes.JSON, produces = MediaTypes.JSON)
@@ -128,8 +134,7 @@ class RunController {
     @RequiresRight(Operation.READ_JOBS)
     @ApiOperation(
             description = "Lists the stored runs of a job, newest firing first.", body = RunPage.class)
-    Result<RunPage> list(@PathVariable String job, RestRequest request) {
-        return runs.runs(
-                job, ApiParameter.LIMIT.in(request), ApiParameter.BEFORE.in(request), contexts.of(request));
+    Result<?> list(@PathVariable String job, RestRequest request) {
+        return operators.serve(OperatorRoute.RUNS, request, job);
     }
 }

@@ -9,11 +9,13 @@ import dev.synod.api.Session;
 import dev.synod.api.SessionPage;
 import dev.synod.api.UseNamesRequest;
 import dev.synod.api.WatchJobsRequest;
+import dev.synod.api.operator.OperatorRoute;
 import dev.synod.server.rest.http.AcceptsListingParameters;
 import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.ApiParameter;
 import dev.synod.server.rest.http.MediaTypes;
+import dev.synod.server.rest.http.OperatorEndpoints;
 import dev.synod.server.rest.http.Reply;
 import dev.synod.server.rest.http.RequestContexts;
 import dev.synod.server.rest.http.RestRequest;
@@ -40,6 +42,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 @RequestMapping("/v1/sessions")
 class SessionController {
 
+    private final OperatorEndpoints operators;
     private final SessionService sessions;
     private final NameService names;
     private final JobService jobs;
@@ -47,15 +50,17 @@ class SessionController {
     private final RequestContexts contexts;
 
     SessionController(
+            OperatorEndpoints operators,
             SessionService sessions,
             NameService names,
             JobService jobs,
             HungCallService hung,
             RequestContexts contexts) {
-        this.jobs = jobs;
-        this.hung = hung;
+        this.operators = operators;
         this.sessions = sessions;
         this.names = names;
+        this.jobs = jobs;
+        this.hung = hung;
         this.contexts = contexts;
     }
 
@@ -78,8 +83,8 @@ class SessionController {
     @AcceptsListingParameters
     @RequiresRight(value = Operation.READ_SESSIONS, to = RequiresRight.Scope.WHOLE_PREFIX)
     @ApiOperation(description = "Lists the open sessions.", body = SessionPage.class)
-    Result<SessionPage> list(RestRequest request) {
-        return sessions.sessions(RequestContexts.page(request), contexts.of(request));
+    Result<?> list(RestRequest request) {
+        return operators.serve(OperatorRoute.SESSIONS, request);
     }
 
     @GetMapping(path = "/{session}", produces = MediaTypes.JSON)
@@ -89,8 +94,8 @@ class SessionController {
             description = "Shows a session.",
             body = Session.class,
             problems = {ProblemType.NO_SUCH_SESSION, ProblemType.SESSION_EXPIRED})
-    Result<Session> show(@PathVariable String session, RestRequest request) {
-        return sessions.session(session, contexts.of(request));
+    Result<?> show(@PathVariable String session, RestRequest request) {
+        return operators.serve(OperatorRoute.SESSION, request, session);
     }
 
     @PostMapping(path = "/{session}/keep-alive", produces = MediaTypes.JSON)
@@ -131,12 +136,12 @@ class SessionController {
     }
 
     @DeleteMapping("/{session}")
-    @AcceptsParameters({ApiParameter.REASON, ApiParameter.SYNOD_CONTEXT})
+    @AcceptsParameters({ApiParameter.REASON, ApiParameter.SYNOD_CONTEXT, ApiParameter.USER})
     @RequiresRight(value = Operation.OPEN_SESSIONS, forceable = true)
     @ApiOperation(description =
             "Ends a session and releases everything it held. Succeeds also if the session is gone.", status = 204)
-    Result<Result.Done> close(@PathVariable String session, RestRequest request) {
-        return sessions.close(session, contexts.knowing(request));
+    Result<?> close(@PathVariable String session, RestRequest request) {
+        return operators.serve(OperatorRoute.END_SESSION, request, session);
     }
 
     @PostMapping(path = "/{session}/job-news", consumes = MediaTypes.JSON, produces = MediaTypes.JSON)

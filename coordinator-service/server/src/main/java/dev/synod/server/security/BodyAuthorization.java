@@ -23,6 +23,7 @@ import dev.synod.api.WatchJobsRequest;
 import dev.synod.api.event.BatchRequest;
 import dev.synod.api.event.CompareStampsRequest;
 import dev.synod.api.event.CursorRequest;
+import dev.synod.api.event.DeliveryRequest;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -70,7 +71,7 @@ public final class BodyAuthorization {
             case NamesSessions naming -> naming.sessions()
                     .forEach(session -> Authorization.requireSession(caller, session));
             case OutcomeRequest _, EmptyRequest _, CursorRequest _, CompareStampsRequest _, TransferLeadRequest _ -> {}
-            case StartRunRequest _, AbortRequest _, HungCallsRequest _ -> {}
+            case StartRunRequest _, AbortRequest _, HungCallsRequest _, DeliveryRequest _ -> {}
             case WatchJobsRequest _ -> {} // its endpoint checks each job, so that one cannot fail the others
             case PauseRequest _, AddMemberRequest _, TransferPresidencyRequest _, FoundRequest _, UpgradeRequest _ -> {}
             default -> throw new IllegalStateException("unknown type of request body: " + body.getClass());

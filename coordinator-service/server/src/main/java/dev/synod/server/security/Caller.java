@@ -1,6 +1,7 @@
 package dev.synod.server.security;
 
 import dev.synod.api.Subject;
+import dev.synod.service.OperatorService;
 import java.util.List;
 
 /**
@@ -11,7 +12,7 @@ import java.util.List;
 public record Caller(String name, List<Right> rights) {
 
     /** Every client of an instance without a callers file; it may do everything. */
-    public static final Caller ANYBODY = new Caller("anonymous", List.of(Right.EVERYTHING));
+    public static final Caller ANYBODY = new Caller(OperatorService.ANYBODY, List.of(Right.EVERYTHING));
 
     public Caller {
         rights = List.copyOf(rights);

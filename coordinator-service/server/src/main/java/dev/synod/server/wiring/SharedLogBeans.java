@@ -1,14 +1,15 @@
 package dev.synod.server.wiring;
 
 import dev.synod.api.Cluster;
-import dev.synod.server.ops.SharedLogProblems;
-import dev.synod.server.rest.cluster.ClusterSettings;
 import dev.synod.server.transport.PeerAddress;
+import dev.synod.service.ClusterSettings;
 import dev.synod.sharedlog.Replica;
 import dev.synod.sharedlog.ReplicaListener;
 import dev.synod.sharedlog.ReplicaLoop;
 import dev.synod.sharedlog.ReplicaSettings;
 import dev.synod.sharedlog.ReplicaStatus;
+import dev.synod.sharedlog.SharedLogAdministration;
+import dev.synod.sharedlog.SharedLogProblems;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -58,10 +59,7 @@ class SharedLogBeans {
 
     @Bean
     ClusterSettings clusterFacts(Replica replica, SharedLogLocation location, InstanceBeans.Identity identity) {
-        Supplier<Cluster.Database> database = () -> {
-            var status = replica.standing();
-            return new Cluster.Database(location.toString(), status.row(), status.obstacle());
-        };
+        Supplier<Cluster.Database> database = () -> replica.standing().asDatabase(location.toString());
         return new ClusterSettings(
                 identity.clusterId(),
                 new TreeMap<>(),

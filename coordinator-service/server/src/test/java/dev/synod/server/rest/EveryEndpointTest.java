@@ -6,8 +6,11 @@ import static dev.synod.server.rest.CallersUnderTest.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.api.ProblemType;
+import dev.synod.api.operator.OperatorRoute;
 import dev.synod.server.rest.Http.Answered;
+import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
+import dev.synod.server.rest.http.ApiParameter;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
 import java.io.IOException;
@@ -16,11 +19,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -160,6 +166,25 @@ class EveryEndpointTest {
                 assertThat(http.send(with(ALL, request)).status()).as(endpoint.line()).isNotIn(401, 403, 500);
             }
         }
+    }
+
+    @Test
+    void eachRouteOfAnApplicationIsTheServersToo() {
+        var served = new HashMap<String, List<String>>();
+        mappings.getHandlerMethods().forEach((mapping, handler) -> {
+            var parameters = Optional.ofNullable(handler.getMethodAnnotation(AcceptsParameters.class)).stream()
+                    .flatMap(accepted -> Stream.of(accepted.value()))
+                    .map(ApiParameter::text)
+                    .toList();
+            Mappings.paths(mapping).forEach(path -> mapping.getMethodsCondition().getMethods().forEach(
+                    method -> served.put(method + " " + path, parameters)));
+        });
+
+        assertThat(OperatorRoute.values()).allSatisfy(route -> {
+            var parameters = Objects.requireNonNull(served.get(route.method() + " " + route.path()), route.name());
+            assertThat(parameters).matches(all -> all.containsAll(route.parameters()));
+            assertThat(parameters.contains("user")).isEqualTo(route.namesUser());
+        });
     }
 
     @Test

@@ -36,6 +36,7 @@ import dev.synod.api.SessionPage;
 import dev.synod.api.Vacancy;
 import dev.synod.api.Waits;
 import dev.synod.api.event.BatchReceipt;
+import dev.synod.api.event.ClusterChanges;
 import dev.synod.api.event.Cursor;
 import dev.synod.api.event.CursorList;
 import dev.synod.api.event.CursorPage;
@@ -43,7 +44,10 @@ import dev.synod.api.event.Event;
 import dev.synod.api.event.EventPage;
 import dev.synod.api.event.EventRelation;
 import dev.synod.api.event.Neighbours;
+import dev.synod.api.event.SettledLetters;
 import dev.synod.api.event.TopicPage;
+import dev.synod.api.operator.ApplicationWork;
+import dev.synod.api.operator.Checkup;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.page.PageConfiguration;
 import java.io.IOException;
@@ -118,6 +122,10 @@ class OpenApiTest {
                     Vacancy.class,
                     JobPage.class,
                     JobPause.class,
+                    Checkup.class,
+                    ApplicationWork.class,
+                    SettledLetters.class,
+                    ClusterChanges.class,
                     Waits.class,
                     Explanation.class,
                     ProblemList.class,

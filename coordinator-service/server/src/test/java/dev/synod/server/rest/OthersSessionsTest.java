@@ -135,6 +135,8 @@ class OthersSessionsTest {
             entry("DELETE /v1/topics/{topic}", List.of()),
             entry("PUT /v1/topics/{topic}/consumers/{consumer}", List.of()),
             entry("DELETE /v1/topics/{topic}/consumers/{consumer}", List.of()),
+            entry("POST /v1/topics/{topic}/dead-letters/deliveries", List.of()),
+            entry("DELETE /v1/topics/{topic}/dead-letters/{sequence}", List.of()),
             entry("POST /v1/stamps/compare", List.of()),
             entry("POST /v1/cluster/members", List.of()),
             entry("POST /v1/cluster/founding", List.of()),

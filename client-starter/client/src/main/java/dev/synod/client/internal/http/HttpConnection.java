@@ -234,7 +234,10 @@ public final class HttpConnection implements ModalCloseable {
             var response = EXECUTOR.execute(message, http, context);
             var headers = new HashMap<String, String>();
             for (var header : response.getHeaders()) {
-                headers.put(header.getName().toLowerCase(Locale.ROOT), header.getValue());
+                var name = header.getName().toLowerCase(Locale.ROOT);
+                // Each cookie has a header of its own, and gets a line.
+                headers.merge(
+                        name, header.getValue(), (one, two) -> name.equals("set-cookie") ? one + "\n" + two : two);
             }
             var entity = response.getEntity();
             var answer = new Answer(response.getCode(), headers, entity == null ? new byte[0] : body(entity));

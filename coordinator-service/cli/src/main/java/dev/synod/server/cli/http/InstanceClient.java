@@ -54,6 +54,7 @@ public final class InstanceClient {
     private final List<URI> urls;
     private final CallerToken token;
     private final Optional<SSLContext> trust;
+    private final ApplicationLogin login;
     private volatile URI url;
 
     /** Sends no token; for an instance without callers, or one whose callers include this machine. */
@@ -67,6 +68,11 @@ public final class InstanceClient {
      * @param trust verifies the certificates of https; empty for Java's default
      */
     InstanceClient(List<URI> urls, CallerToken token, Optional<SSLContext> trust) {
+        this(urls, token, trust, ApplicationLogin.NONE);
+    }
+
+    InstanceClient(List<URI> urls, CallerToken token, Optional<SSLContext> trust, ApplicationLogin login) {
+        this.login = login;
         this.urls = List.copyOf(urls);
         url = urls.getFirst();
         this.token = token;
@@ -90,7 +96,7 @@ public final class InstanceClient {
 
     /** A client for each instance, which asks no other. */
     public List<InstanceClient> each() {
-        return urls.stream().map(one -> new InstanceClient(List.of(one), token, trust)).toList();
+        return urls.stream().map(one -> new InstanceClient(List.of(one), token, trust, login)).toList();
     }
 
     /**
@@ -120,7 +126,8 @@ public final class InstanceClient {
      * @param json empty for a request without a body
      */
     public HttpReply send(HttpConnection connection, String method, String path, String json) throws IOException {
-        return reply(connection.send(new Request(method, path, headers(token.last()), json), ANSWER));
+        var request = new Request(method, ApplicationLogin.pathOf(url) + path, headers(token.last()), json);
+        return reply(connection.send(request, ANSWER));
     }
 
     public HttpReply get(String path, Duration within) throws IOException {
@@ -220,7 +227,11 @@ public final class InstanceClient {
                 ? answer.headers().containsKey("synod-position")
                 : reply(answer).problem().isPresent();
         if (!isSynods) {
-            throw new IOException(HttpConnection.notSynods(instance, answer.status()));
+            boolean mayBeHidden = answer.status() == 404 && instance.getRawPath().contains("/actuator");
+            throw new IOException(mayBeHidden
+                    ? instance + " answered 404. An application needs synod-spring-boot-starter-dashboard, and must"
+                            + " expose the endpoint synoddashboard: the URL ends with /actuator/synoddashboard"
+                    : HttpConnection.notSynods(instance, answer.status()));
         }
         return answer;
     }
@@ -233,7 +244,7 @@ public final class InstanceClient {
 
     private Answer exchange(URI instance, Request request, Duration within) throws IOException {
         try (var connection = new HttpConnection(instance, trust, TO_CONNECT)) {
-            return connection.send(request, within);
+            return login.send(ApplicationLogin.pathOf(instance), request, next -> connection.send(next, within));
         } catch (IOException unanswered) {
             if (Thread.currentThread().isInterrupted()) {
                 throw new InterruptedIOException("interrupted while waiting for " + instance);

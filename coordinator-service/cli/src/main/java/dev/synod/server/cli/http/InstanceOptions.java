@@ -26,13 +26,16 @@ public final class InstanceOptions {
      */
     private static final String TOKEN = "SYNOD_TOKEN";
 
+    private static final String PASSWORD = "SYNOD_PASSWORD";
+
     @Option(
             names = "--url",
             paramLabel = "URL",
             split = ",(?!.*@)", // not within a password, whose first part an error would print
             splitSynopsisLabel = ",",
             defaultValue = "${env:SYNOD_URL:-http://localhost:7171}",
-            description = "URL of an instance; may be repeated (default SYNOD_URL, else http://localhost:7171)")
+            description = "URL of an instance, or of an application's dashboard; may be repeated (default SYNOD_URL, "
+                    + "else http://localhost:7171)")
     private List<URI> urls = List.of();
 
     @Option(
@@ -40,6 +43,13 @@ public final class InstanceOptions {
             paramLabel = "FILE",
             description = "file with the caller's token (default: the token in SYNOD_TOKEN, else none)")
     private @Nullable Path tokenFile;
+
+    @Option(
+            names = "--user",
+            paramLabel = "NAME",
+            defaultValue = "${env:SYNOD_USER}",
+            description = "logs in to an application, with the password in SYNOD_PASSWORD (default SYNOD_USER)")
+    private @Nullable String user;
 
     @Option(
             names = "--ca",
@@ -66,9 +76,22 @@ public final class InstanceOptions {
             if (urls.isEmpty()) {
                 throw wrong("--url names no instance. Write for example http://localhost:7171");
             }
-            client = new InstanceClient(urls, new CallerToken(token(), Optional.ofNullable(tokenFile)), trust());
+            var token = new CallerToken(token(), Optional.ofNullable(tokenFile));
+            client = new InstanceClient(urls, token, trust(), login());
         }
         return client;
+    }
+
+    private ApplicationLogin login() {
+        if (user == null || user.isEmpty()) {
+            return ApplicationLogin.NONE;
+        }
+        if (user.contains(":")) {
+            throw wrong("--user takes only the name, since all users of this machine can see command lines. Set "
+                    + PASSWORD);
+        }
+        return ApplicationLogin.basic(user, Optional.ofNullable(System.getenv(PASSWORD))
+                .orElseThrow(() -> wrong("--user needs the password in the environment variable " + PASSWORD)));
     }
 
     private Optional<BearerToken> token() {

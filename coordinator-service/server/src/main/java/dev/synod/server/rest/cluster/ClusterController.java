@@ -20,6 +20,8 @@ import dev.synod.server.rest.http.RequestContexts;
 import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
+import dev.synod.service.ClusterMapper;
+import dev.synod.service.ClusterSettings;
 import dev.synod.service.LockService;
 import dev.synod.service.NodeClient;
 import dev.synod.service.OperatorReason;

@@ -1,13 +1,17 @@
 package dev.synod.server.rest.cluster;
 
 import dev.synod.api.event.ClusterChanges;
+import dev.synod.api.operator.OperatorRoute;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.event.EventSize;
 import dev.synod.coordination.name.Position;
 import dev.synod.node.port.ClusterAdministration;
+import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
+import dev.synod.server.rest.http.ApiParameter;
 import dev.synod.server.rest.http.ClientConnection;
 import dev.synod.server.rest.http.MediaTypes;
+import dev.synod.server.rest.http.OperatorEndpoints;
 import dev.synod.server.rest.http.Reply;
 import dev.synod.server.rest.http.RequestContexts;
 import dev.synod.server.rest.http.RestRequest;
@@ -17,8 +21,11 @@ import dev.synod.server.rest.http.UnreadAnswers;
 import dev.synod.server.security.Authorization;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
+import dev.synod.service.ClusterMapper;
+import dev.synod.service.ClusterSettings;
 import dev.synod.service.EventService;
 import dev.synod.service.NodeClient;
+import dev.synod.service.OperatorService;
 import dev.synod.service.RequestContext;
 import dev.synod.service.RequestWaiter.Waited;
 import dev.synod.service.Result;
@@ -33,18 +40,18 @@ import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The stream with which the dashboard follows the whole cluster. However much changes, it costs the same. */
+/** The endpoints with which a client follows the whole cluster. However much changes, they cost the same. */
 @Controller
 class ClusterStreamController {
 
-    private static final int FIRST_CHANGES = 30;
-    private static final int CHANGES_AT_ONCE = 10;
     private static final long EVERY_MILLIS = 1_000;
 
     private final ClusterAdministration coordinator;
     private final ClusterSettings settings;
     private final EventService events;
     private final NodeClient node;
+    private final OperatorService service;
+    private final OperatorEndpoints operators;
     private final RequestContexts contexts;
     private final StreamReplies streams;
     private final UnreadAnswers unread;
@@ -55,6 +62,7 @@ class ClusterStreamController {
             ClusterSettings settings,
             EventService events,
             NodeClient node,
+            OperatorService service,
             RequestContexts contexts,
             StreamReplies streams,
             UnreadAnswers unread,
@@ -63,10 +71,24 @@ class ClusterStreamController {
         this.settings = settings;
         this.events = events;
         this.node = node;
+        this.service = service;
+        operators = new OperatorEndpoints(service, contexts);
         this.contexts = contexts;
         this.streams = streams;
         this.unread = unread;
         this.mapper = mapper;
+    }
+
+    @GetMapping(path = "/v1/cluster/changes", produces = MediaTypes.JSON)
+    @AcceptsParameters(ApiParameter.CHANGED_AFTER)
+    @RequiresRight(Operation.READ_CLUSTER)
+    @ApiOperation(
+            description = "Shows what one event of the cluster's stream has. While this instance cannot read the "
+                    + "state, there are no changes.",
+            body = ClusterChanges.class,
+            requires = ApiOperation.Requirement.NOTHING)
+    Result<?> changes(RestRequest request) {
+        return operators.serve(OperatorRoute.CHANGES, request);
     }
 
     @GetMapping(path = "/v1/cluster/stream", produces = MediaTypes.EVENTS)
@@ -97,11 +119,11 @@ class ClusterStreamController {
 
         @Override
         public Result<News> begin() {
-            return changes(Position.ZERO, FIRST_CHANGES);
+            return changes(Optional.empty());
         }
 
-        private Result<News> changes(Position after, int limit) {
-            return events.changes(after, limit, request) instanceof Result.Ok<List<StampedEvent>>(var found, var at, _)
+        private Result<News> changes(Optional<Position> after) {
+            return service.changes(after, request) instanceof Result.Ok<List<StampedEvent>>(var found, var at, _)
                     ? new Result.Ok<>(new News(at.number(), client -> write(found, client)), at)
                     : node.overloaded();
         }
@@ -111,7 +133,7 @@ class ClusterStreamController {
             var pause = new CompletableFuture<Boolean>().completeOnTimeout(true, EVERY_MILLIS, TimeUnit.MILLISECONDS);
             return switch (request.waiter().await(pause)) {
                 case Waited.Answered<Boolean> _ ->
-                    changes(new Position(after), CHANGES_AT_ONCE) instanceof Result.Ok<News>(var news, _, _)
+                    changes(Optional.of(new Position(after))) instanceof Result.Ok<News>(var news, _, _)
                             ? new Waited.Answered<>(Optional.of(news))
                             : new Waited.Closing<>();
                 case Waited.ClientGone<Boolean> _ -> new Waited.ClientGone<>();

@@ -11,6 +11,8 @@ import dev.synod.paxos.NodeId;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
+import dev.synod.service.ClusterMapper;
+import dev.synod.service.ClusterSettings;
 import dev.synod.service.NodeClient;
 import dev.synod.service.RequestValidation;
 import dev.synod.service.Result;

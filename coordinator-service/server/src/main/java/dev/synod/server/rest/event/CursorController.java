@@ -5,18 +5,18 @@ import dev.synod.api.event.Cursor;
 import dev.synod.api.event.CursorList;
 import dev.synod.api.event.CursorPage;
 import dev.synod.api.event.CursorRequest;
+import dev.synod.api.operator.OperatorRoute;
 import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.ApiParameter;
 import dev.synod.server.rest.http.LargeRead;
 import dev.synod.server.rest.http.MediaTypes;
-import dev.synod.server.rest.http.RequestContexts;
+import dev.synod.server.rest.http.OperatorEndpoints;
 import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
-import dev.synod.service.EventService;
-import dev.synod.service.EventService.CursorName;
 import dev.synod.service.Result;
+import java.util.List;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -30,32 +30,33 @@ import org.springframework.web.bind.annotation.RequestMapping;
 @RequestMapping("/v1")
 class CursorController {
 
-    private final EventService events;
-    private final RequestContexts contexts;
+    private final OperatorEndpoints operators;
 
-    CursorController(EventService events, RequestContexts contexts) {
-        this.events = events;
-        this.contexts = contexts;
+    CursorController(OperatorEndpoints operators) {
+        this.operators = operators;
     }
 
     @GetMapping(path = "/consumers", produces = MediaTypes.JSON)
     @LargeRead
-    @AcceptsParameters({ApiParameter.PREFIX, ApiParameter.LIMIT, ApiParameter.AFTER, ApiParameter.CONSISTENCY})
+    @AcceptsParameters({
+        ApiParameter.PREFIX, ApiParameter.SEARCH, ApiParameter.LIMIT, ApiParameter.AFTER, ApiParameter.CONSISTENCY
+    })
     @RequiresRight(value = Operation.READ_TOPICS, to = RequiresRight.Scope.WHOLE_PREFIX)
     @ApiOperation(
             description = "Lists the cursors of all topics with their lag, by topic and consumer. `prefix` and `after` "
-                    + "are names of topics. A page has all cursors of its last topic, also beyond `limit`.",
+                    + "are names of topics. A page has all cursors of its last topic, also beyond `limit`. "
+                    + "`search` looks in the names of topics and consumers.",
             body = CursorPage.class)
-    Result<CursorPage> listAll(RestRequest request) {
-        return events.allCursors(RequestContexts.page(request), contexts.of(request));
+    Result<?> listAll(RestRequest request) {
+        return operators.serve(OperatorRoute.ALL_CURSORS, request);
     }
 
     @GetMapping(path = "/topics/{topic}/consumers", produces = MediaTypes.JSON)
     @AcceptsParameters(ApiParameter.CONSISTENCY)
     @RequiresRight(Operation.READ_TOPICS)
     @ApiOperation(description = "Lists all cursors of a topic, by consumer.", body = CursorList.class)
-    Result<CursorList> list(@PathVariable String topic, RestRequest request) {
-        return events.cursors(topic, contexts.of(request));
+    Result<?> list(@PathVariable String topic, RestRequest request) {
+        return operators.serve(OperatorRoute.CURSORS, request, topic);
     }
 
     @PutMapping(path = "/topics/{topic}/consumers/{consumer}", consumes = MediaTypes.JSON, produces = MediaTypes.JSON)
@@ -68,13 +69,12 @@ class CursorController {
                     + "moved the cursor since, nothing changes.",
             body = Cursor.class,
             problems = {ProblemType.NO_SUCH_CONSUMER, ProblemType.TOO_MANY_REQUESTS})
-    Result<Cursor> put(
+    Result<?> put(
             @PathVariable String topic,
             @PathVariable String consumer,
             @RequestBody CursorRequest body,
             RestRequest request) {
-        return events.putCursor(
-                new CursorName(topic, consumer), body, ApiParameter.REWIND.in(request), contexts.of(request));
+        return operators.serveWithBody(OperatorRoute.MOVE_CURSOR, request, List.of(topic, consumer), body);
     }
 
     @GetMapping(path = "/topics/{topic}/consumers/{consumer}", produces = MediaTypes.JSON)
@@ -82,15 +82,15 @@ class CursorController {
     @RequiresRight(Operation.READ_TOPICS)
     @ApiOperation(
             description = "Shows a consumer's cursor.", body = Cursor.class, problems = ProblemType.NO_SUCH_CONSUMER)
-    Result<Cursor> show(@PathVariable String topic, @PathVariable String consumer, RestRequest request) {
-        return events.cursor(new CursorName(topic, consumer), contexts.of(request));
+    Result<?> show(@PathVariable String topic, @PathVariable String consumer, RestRequest request) {
+        return operators.serve(OperatorRoute.CURSOR, request, topic, consumer);
     }
 
     @DeleteMapping("/topics/{topic}/consumers/{consumer}")
     @RequiresRight(Operation.CONSUME_TOPICS)
     @ApiOperation(description = "Deletes a consumer's cursor. Succeeds also if there is none.", status = 204)
-    Result<Result.Done> forget(
+    Result<?> forget(
             @PathVariable String topic, @PathVariable String consumer, RestRequest request) {
-        return events.forgetCursor(new CursorName(topic, consumer), contexts.of(request));
+        return operators.serve(OperatorRoute.DELETE_CURSOR, request, topic, consumer);
     }
 }

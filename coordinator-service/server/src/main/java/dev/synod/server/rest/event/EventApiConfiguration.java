@@ -15,6 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
     TopicController.class,
     CloudEventController.class,
     CursorController.class,
+    DeadLetterController.class,
     EventController.class,
     StampController.class
 })

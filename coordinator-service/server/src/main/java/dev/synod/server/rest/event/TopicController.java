@@ -7,6 +7,7 @@ import dev.synod.api.event.Event;
 import dev.synod.api.event.EventPage;
 import dev.synod.api.event.PublishRequest;
 import dev.synod.api.event.TopicPage;
+import dev.synod.api.operator.OperatorRoute;
 import dev.synod.server.rest.http.AcceptsListingParameters;
 import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
@@ -14,6 +15,7 @@ import dev.synod.server.rest.http.ApiParameter;
 import dev.synod.server.rest.http.ClientConnection;
 import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.OneOrMore;
+import dev.synod.server.rest.http.OperatorEndpoints;
 import dev.synod.server.rest.http.Reply;
 import dev.synod.server.rest.http.RequestContexts;
 import dev.synod.server.rest.http.RestRequest;
@@ -55,6 +57,7 @@ import tools.jackson.databind.annotation.JsonDeserialize;
 @RequestMapping("/v1/topics")
 class TopicController {
 
+    private final OperatorEndpoints operators;
     private final EventService events;
     private final RequestContexts contexts;
     private final EventFormats formats;
@@ -62,11 +65,13 @@ class TopicController {
     private final StreamReplies streams;
 
     TopicController(
+            OperatorEndpoints operators,
             EventService events,
             RequestContexts contexts,
             EventFormats formats,
             ServerSentEvents texts,
             StreamReplies streams) {
+        this.operators = operators;
         this.events = events;
         this.contexts = contexts;
         this.formats = formats;
@@ -78,8 +83,8 @@ class TopicController {
     @AcceptsListingParameters
     @RequiresRight(value = Operation.READ_TOPICS, to = RequiresRight.Scope.WHOLE_PREFIX)
     @ApiOperation(description = "Lists all topics that have events or cursors, by name.", body = TopicPage.class)
-    Result<TopicPage> list(RestRequest request) {
-        return events.topics(RequestContexts.page(request), contexts.of(request));
+    Result<?> list(RestRequest request) {
+        return operators.serve(OperatorRoute.TOPICS, request);
     }
 
     @DeleteMapping("/{topic}")
@@ -193,16 +198,7 @@ class TopicController {
             problems = {ProblemType.TRIMMED, ProblemType.NO_SUCH_EVENT})
     Reply read(@PathVariable String topic, RestRequest request) {
         var format = formats.ofMany(request);
-        var wanted = new EventsRequest(
-                ApiParameter.AFTER_SEQUENCE.in(request),
-                ApiParameter.LIMIT.in(request),
-                ApiParameter.WAIT.in(request),
-                ApiParameter.TYPE.in(request),
-                ApiParameter.KEY.in(request),
-                ApiParameter.PROCESS.in(request),
-                ApiParameter.FROM.in(request),
-                ApiParameter.UNTIL.in(request),
-                ApiParameter.BEFORE_EVENT.in(request));
+        var wanted = EventsRequest.of(request::parameter);
         var context = contexts.knowing(request).reading(EventController.topics(request));
         return Reply.of(events.read(topic, wanted, context), format);
     }

@@ -48,6 +48,15 @@ public enum ApiParameter {
             "For a hold with an end time: keeps the lock taken until so long after the grant, but never beyond that"
                     + " end time."),
     REASON(Place.QUERY, "reason", "its holder hangs", "The reason, for people to read: at most 256 characters."),
+    USER(
+            Place.QUERY,
+            "user",
+            "alice",
+            "The person for whom the caller asks, at most 200 characters. The history names both."),
+    APPLICATION(Place.QUERY, "application", "billing", "The application's name, as its sessions declare it."),
+    KEYS(Place.QUERY, "keys", "false", "`false` leaves out the elections of the keys of partitions."),
+    CHANGED_AFTER(
+            Place.QUERY, "afterPosition", "1042", "Only changes after this position: that of the newest one so far."),
     AFTER_POSITION(
             Place.QUERY,
             "afterPosition",

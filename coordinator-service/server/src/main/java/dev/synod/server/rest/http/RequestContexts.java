@@ -4,7 +4,6 @@ import dev.synod.api.clock.CausalContext;
 import dev.synod.service.InvalidRequestException;
 import dev.synod.service.NodeClient;
 import dev.synod.service.OperatorReason;
-import dev.synod.service.PageRequest;
 import dev.synod.service.RequestContext;
 import dev.synod.service.RequestValidation;
 import dev.synod.service.RequestValidation.DurationLimits;
@@ -68,16 +67,6 @@ public final class RequestContexts {
         var validation = new RequestValidation();
         new OperatorReason("", ApiParameter.REASON.in(request)).check(validation);
         validation.check();
-    }
-
-    /** The page of a listing that the request asks for. */
-    public static PageRequest page(RestRequest request) {
-        return new PageRequest(
-                ApiParameter.PREFIX.in(request),
-                ApiParameter.LIMIT.in(request),
-                ApiParameter.AFTER.in(request),
-                ApiParameter.SEARCH.in(request),
-                ApiParameter.SORT.in(request));
     }
 
     /**

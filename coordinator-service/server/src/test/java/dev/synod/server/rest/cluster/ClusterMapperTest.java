@@ -11,6 +11,8 @@ import dev.synod.paxos.Configuration;
 import dev.synod.paxos.Founders;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
+import dev.synod.service.ClusterMapper;
+import dev.synod.service.ClusterSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

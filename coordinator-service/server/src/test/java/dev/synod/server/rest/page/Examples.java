@@ -66,13 +66,17 @@ import dev.synod.api.event.Cursor;
 import dev.synod.api.event.CursorList;
 import dev.synod.api.event.CursorPage;
 import dev.synod.api.event.CursorRequest;
+import dev.synod.api.event.DeliveryRequest;
 import dev.synod.api.event.Event;
 import dev.synod.api.event.EventPage;
 import dev.synod.api.event.EventRelation;
 import dev.synod.api.event.Neighbours;
 import dev.synod.api.event.PublishRequest;
+import dev.synod.api.event.SettledLetters;
 import dev.synod.api.event.Topic;
 import dev.synod.api.event.TopicPage;
+import dev.synod.api.operator.ApplicationWork;
+import dev.synod.api.operator.Checkup;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -147,7 +151,7 @@ final class Examples {
 
     private static final Firing MISSED = new Firing(
             AT, Firing.State.missed, Optional.empty(), List.of(), Optional.of(Firing.Cause.no_instance),
-            Optional.empty(), Optional.empty());
+            Optional.empty(), Optional.empty(), false);
 
     private static final RunRequest REQUEST = new RunRequest(
             RUN.job(), AT, 1095, AT.plusSeconds(600), AT.plusSeconds(600), 0, false, Optional.of("anna"),
@@ -227,6 +231,15 @@ final class Examples {
                     StartRunRequest.class,
                     new StartRunRequest(Optional.of(AT.toString()), Optional.of(false), REQUEST.reason())),
             Map.entry(JobPause.class, PAUSE),
+            Map.entry(Checkup.class, new Checkup(problems().problems(), List.of(new Checkup.Gauge(
+                    "synod_job_failed",
+                    "1 if a recent run has failed for good or has no result",
+                    List.of(new Checkup.Series(Map.of("name", "reports"), 1_000)))))),
+            Map.entry(ApplicationWork.class, new ApplicationWork(
+                    List.of(new ApplicationWork.JobWithFirings(JOB, List.of(MISSED))), List.of(), List.of())),
+            Map.entry(
+                    DeliveryRequest.class, new DeliveryRequest(Optional.of(7L), Optional.empty(), REQUEST.reason())),
+            Map.entry(SettledLetters.class, new SettledLetters(1)),
             Map.entry(
                     UseNamesRequest.class,
                     new UseNamesRequest(Optional.of(List.of(new UseNamesRequest.Use(
@@ -376,7 +389,8 @@ final class Examples {
 
     private static PartitionGroup partitionGroup() {
         var offer = new PartitionGroup.KeyOffer(1, "9f86d081884c7d65");
-        var claim = new PartitionGroup.KeyClaim("acme", "3b1f07c2-1", Optional.of(1077L), Optional.empty());
+        var claim = new PartitionGroup.KeyClaim(
+                "acme", "3b1f07c2-1", Optional.of(1077L), Optional.empty(), Optional.empty());
         var instance = new PartitionGroup.Participant("billing-0@1042", Optional.of(offer), List.of(claim));
         return new PartitionGroup("tenants", "5c1e90af", List.of(instance));
     }
