@@ -210,7 +210,7 @@ class ApplicationInBrowserTest {
     void withAClusterItShowsWhatItsTokenMaySee() throws IOException {
         var token = "the-token-of-the-shop";
         var callers = CallersUnderTest.file(CallersUnderTest.bearer(
-                "shop", token, "sessions:*:shop*", "jobs:*:*", "elections:*:*", "topics:*:*", "cluster:read:*"));
+                "shop", token, "sessions:*:shop*,jobs:*:*,elections:*:*,topics:*:*,cluster:read:*"));
         int serverPort = Ports.free();
         var server = start(serverPort, "/actuator/health/readiness", synod(List.of(
                 "server",
