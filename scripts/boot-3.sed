@@ -40,6 +40,10 @@ s/sendRedirect(\(".*"\), 303)/sendRedirect(\1)/
 # Spring 7 defines a shared EntityManager by itself.
 /AutoConfigurations\.of(/s/HibernateJpaAutoConfiguration\.class/&, org.springframework.data.jpa.repository.support.EntityManagerBeanDefinitionRegistrarPostProcessor.class/
 
+# Hikari 6 has no provider of credentials.
+/HikariCredentialsProvider\|setCredentialsProvider/d
+s/{"provider", "subclass"/{"subclass"/
+
 # Tests of what only Spring 7 has: its own retries, and locks with a time to live. Then of Spring Boot 4's modules
 # and its Jackson 3.
 /^import .*\(\.resilience\.\|locks\.DistributedLock\)\|@EnableResilientMethods\|@Retryable(delay/d

@@ -5,7 +5,6 @@ import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
 import com.zaxxer.hikari.util.DriverDataSource;
 import com.zaxxer.hikari.util.PropertyElf;
-import com.zaxxer.hikari.util.UtilityElf;
 import dev.synod.sharedlog.jdbc.LogDatabase.Connector;
 import dev.synod.spring.boot.InvalidSettingException;
 import java.sql.Connection;
@@ -13,6 +12,7 @@ import java.sql.SQLException;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
 import org.springframework.boot.jdbc.DataSourceBuilder;
 import org.springframework.boot.jdbc.DataSourceUnwrapper;
 import org.springframework.boot.jdbc.UnsupportedDataSourcePropertyException;
@@ -137,7 +137,8 @@ final class OwnConnections {
             } else if (pool.getDataSource() != null) {
                 return pool.getDataSource();
             } else if (pool.getDataSourceClassName() != null) {
-                var source = UtilityElf.createInstance(pool.getDataSourceClassName(), DataSource.class);
+                var type = ClassUtils.resolveClassName(pool.getDataSourceClassName(), null);
+                var source = BeanUtils.instantiateClass(type, DataSource.class);
                 PropertyElf.setTargetFromProperties(source, properties);
                 return source;
             } else if (pool.getJdbcUrl() != null) {
