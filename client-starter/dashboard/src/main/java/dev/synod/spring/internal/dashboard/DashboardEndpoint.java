@@ -1,7 +1,8 @@
 package dev.synod.spring.internal.dashboard;
 
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.BiFunction;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -27,8 +28,16 @@ final class DashboardEndpoint {
     }
 
     /** Maps the endpoint's path and all below it to a handler; nothing if it is not exposed. */
-    static <H> Map<String, H> mapping(PathMappedEndpoints endpoints, Function<String, H> handlerAt) {
-        var path = endpoints.getPath(EndpointId.of(ID));
-        return path == null ? Map.of() : Map.of(path + "/**", handlerAt.apply(path));
+    static <H> Map<String, H> mapping(
+            ObjectProvider<Dashboard> dashboard,
+            ObjectProvider<PathMappedEndpoints> endpoints,
+            BiFunction<Dashboard, String, H> handlerAt) {
+        var served = dashboard.getIfAvailable();
+        if (served == null) {
+            return Map.of();
+        }
+        var known = endpoints.getIfAvailable();
+        var path = known == null ? null : known.getPath(EndpointId.of(ID));
+        return path == null ? Map.of() : Map.of(path + "/**", handlerAt.apply(served, path));
     }
 }

@@ -38,9 +38,7 @@ final class ReactiveDashboard {
     @Bean
     SimpleUrlHandlerMapping synodDashboardMapping(
             ObjectProvider<Dashboard> dashboard, ObjectProvider<PathMappedEndpoints> endpoints) {
-        var handlers = new HashMap<String, WebHandler>();
-        dashboard.ifAvailable(served -> endpoints.ifAvailable(known ->
-                handlers.putAll(DashboardEndpoint.mapping(known, path -> new Handler(served, path)))));
+        var handlers = DashboardEndpoint.mapping(dashboard, endpoints, Handler::new);
         return new SimpleUrlHandlerMapping(handlers, DashboardEndpoint.ORDER);
     }
 

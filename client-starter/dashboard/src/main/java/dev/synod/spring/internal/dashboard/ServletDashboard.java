@@ -30,9 +30,7 @@ final class ServletDashboard {
     @Bean
     SimpleUrlHandlerMapping synodDashboardMapping(
             ObjectProvider<Dashboard> dashboard, ObjectProvider<PathMappedEndpoints> endpoints) {
-        var handlers = new HashMap<String, HttpRequestHandler>();
-        dashboard.ifAvailable(served -> endpoints.ifAvailable(known ->
-                handlers.putAll(DashboardEndpoint.mapping(known, path -> new Handler(served, path)))));
+        var handlers = DashboardEndpoint.mapping(dashboard, endpoints, Handler::new);
         return new SimpleUrlHandlerMapping(handlers, DashboardEndpoint.ORDER);
     }
 
